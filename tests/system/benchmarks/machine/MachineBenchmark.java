@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.consumer.KafkaConsumer;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.CreateTopicsRequest;
 
 /// Checks that a node fits its machine. Run it on Linux from the root of a clone, with 6 GB free in `java.io.tmpdir`.
@@ -87,7 +87,7 @@ final class MachineBenchmark {
                 var node = new BenchNode(directory, 2, controllerPort, megabytes, loops)) {
             leader.start(inDirectory);
             node.start(inDirectory);
-            try (Admin admin = admin(leader)) {
+            try (ClusterAdmin admin = admin(leader)) {
                 create(admin, "missed", PARTITIONS, List.of(1, 2));
                 create(admin, "compacted", PARTITIONS, List.of(2), "cleanup.policy", "compact",
                         "segment.bytes", "1048576", "min.cleanable.dirty.ratio", "0.01");
@@ -97,7 +97,7 @@ final class MachineBenchmark {
                 long began = System.nanoTime();
                 node.start(inDirectory);
                 long produced = serve(node, remoteRecords);
-                node.await("the catch-up", () -> admin.topic("missed").partitions().stream()
+                node.await("the catch-up", () -> admin.topics().find("missed").partitions().stream()
                         .allMatch(each -> each.isrNodes().size() == 2));
                 node.await("compaction", () -> bytes(node.home, "/compacted-") < produced / 2);
                 System.out.printf("%d MB, %d event loops: done in %.0f s, at most %d MB resident%n",
@@ -136,7 +136,7 @@ final class MachineBenchmark {
         try (var node = new BenchNode(directory, 1, controllerPort, 16_384, 8)) {
             node.start();
             List<String> topics = IntStream.range(0, partitions / perTopic).mapToObj(each -> "t" + each).toList();
-            try (Admin admin = admin(node); var producer = new RawProducer(node.port)) {
+            try (ClusterAdmin admin = admin(node); var producer = new RawProducer(node.port)) {
                 for (String each : topics) create(admin, each, perTopic, List.of(1));
                 List<Integer> all = IntStream.range(0, perTopic).boxed().toList();
                 for (int round = 0; round < 10; round++) {
@@ -158,7 +158,7 @@ final class MachineBenchmark {
                 var store = new SlowStore(remote, 50)) {
             node.start(inDirectory);
             long records;
-            try (Admin admin = admin(node)) {
+            try (ClusterAdmin admin = admin(node)) {
                 records = fillRemote(admin, node, 1, partitions, BATCHES_PER_GB, segmentBytes);
             }
             node.stop();
@@ -179,13 +179,14 @@ final class MachineBenchmark {
     }
 
     /// @return the number of records that are only in remote storage
-    private static long fillRemote(Admin admin, BenchNode node, int id, int partitions, int batches, int segmentBytes)
-            throws Exception {
+    private static long fillRemote(ClusterAdmin admin, BenchNode node, int id, int partitions, int batches,
+            int segmentBytes) throws Exception {
         create(admin, "remote", partitions, List.of(id), "remote.storage.enable", "true", "local.retention.ms", "1000",
                 "segment.bytes", "" + segmentBytes);
         fill(node, "remote", partitions, batches);
         long records = (long) batches * BATCH_RECORDS;
-        node.await("the records to leave the disk", () -> admin.offsets(admin.partitions("remote"), EARLIEST_LOCAL)
+        node.await("the records to leave the disk",
+                () -> admin.offsets().at(admin.topics().partitions("remote"), EARLIEST_LOCAL)
                 .values().stream().mapToLong(Long::longValue).sum() == records);
         return records;
     }
@@ -214,13 +215,14 @@ final class MachineBenchmark {
         }
     }
 
-    private static Admin admin(BenchNode node) {
-        return Admin.open(Map.of("bootstrap.servers", node.address()));
+    private static ClusterAdmin admin(BenchNode node) {
+        return ClusterAdmin.open(Map.of("bootstrap.servers", node.address()));
     }
 
     /// @param configs keys and values in turn
-    private static void create(Admin admin, String topic, int partitions, List<Integer> replicas, String... configs) {
-        admin.createTopic(CreateTopicsRequest.Topic.DEFAULT.withName(topic).withNumPartitions(-1)
+    private static void create(ClusterAdmin admin, String topic, int partitions, List<Integer> replicas,
+            String... configs) {
+        admin.topics().create(CreateTopicsRequest.Topic.DEFAULT.withName(topic).withNumPartitions(-1)
                 .withReplicationFactor((short) -1)
                 .withAssignments(IntStream.range(0, partitions)
                         .mapToObj(each -> new CreateTopicsRequest.Assignment(each, replicas)).toList())

@@ -26,6 +26,9 @@ import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
 import moldau.client.engine.ReadingMember;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.client.engine.consumer.AddedPartitions;
 import moldau.client.engine.consumer.ConsumerExit;
 import moldau.client.engine.consumer.ConsumerParts;
@@ -235,9 +238,9 @@ public final class Consumer implements AutoCloseable {
     }
 
     /// Fetches the group's committed offsets of all topics.
-    public Map<TopicPartition, Groups.Committed> committed() {
+    public Map<TopicPartition, Committed> committed() {
         needGroupId();
-        return new Admin(links).groups().committed(groupId);
+        return new ClusterAdmin(links).groupOffsets().committed(groupId);
     }
 
     private void needGroupId() {
@@ -334,8 +337,8 @@ public final class Consumer implements AutoCloseable {
     }
 
     /// Returns an admin client on this consumer's connections. Do not close it.
-    public Admin admin() {
-        return new Admin(links);
+    public ClusterAdmin admin() {
+        return new ClusterAdmin(links);
     }
 
     /// Returns the consumer's cached metadata of brokers and topics.
@@ -388,11 +391,11 @@ public final class Consumer implements AutoCloseable {
     }
 
     public void seekToBeginning(Collection<TopicPartition> partitions) {
-        for (TopicPartition each : partitions) fetching.reading(each).begin(Admin.EARLIEST);
+        for (TopicPartition each : partitions) fetching.reading(each).begin(AdminOffsets.EARLIEST);
     }
 
     public void seekToEnd(Collection<TopicPartition> partitions) {
-        for (TopicPartition each : partitions) fetching.reading(each).begin(Admin.LATEST);
+        for (TopicPartition each : partitions) fetching.reading(each).begin(AdminOffsets.LATEST);
     }
 
     /// Seeks to the first record at or after `timestampMs`, or to the end if there is none.
@@ -431,19 +434,19 @@ public final class Consumer implements AutoCloseable {
 
     /// Fetches the first offset of each partition.
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
-        return offsets(partitions, Admin.EARLIEST);
+        return offsets(partitions, AdminOffsets.EARLIEST);
     }
 
     /// Fetches the offset after the last readable record of each partition.
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-        return offsets(partitions, Admin.LATEST);
+        return offsets(partitions, AdminOffsets.LATEST);
     }
 
     private Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, long timestamp) {
         var wanted = new HashMap<TopicPartition, Long>();
         for (TopicPartition each : partitions) wanted.put(each, timestamp);
         var found = new TreeMap<TopicPartition, Long>();
-        new Admin(links).offsets(wanted, fetching.isolation())
+        new ClusterAdmin(links).offsets().at(wanted, fetching.isolation())
                 .forEach((partition, at) -> found.put(partition, at.offset()));
         return found;
     }

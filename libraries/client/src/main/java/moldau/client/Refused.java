@@ -34,6 +34,11 @@ public final class Refused extends RuntimeException {
         return new Refused(Errors.SASL_AUTHENTICATION_FAILED, subject, words, true, 0);
     }
 
+    /// Returns the same error with another subject.
+    public Refused about(String subject) {
+        return new Refused(code, subject, words, isByTls, throttleTimeMs);
+    }
+
     /// Returns whether the TLS handshake failed, before any request was sent.
     public boolean isByTls() {
         return isByTls;

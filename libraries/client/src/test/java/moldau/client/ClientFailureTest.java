@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.os.LibraryWorld;
 import moldau.client.common.KafkaException;
+import moldau.client.engine.admin.ClusterAdmin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,7 +103,7 @@ class ClientFailureTest {
 
     @Test
     void anErrorInAStageThatNobodyReadsFailsTheClient() {
-        try (var admin = Admin.open(settings())) {
+        try (var admin = ClusterAdmin.open(settings())) {
             CompletableFuture<String> answer = admin.links().failure().future();
             answer.thenApply(String::length).whenComplete((_, _) -> {
                 throw cause;

@@ -1,12 +1,14 @@
 package moldau.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteRecordsRequest;
 import moldau.wire.message.DeleteRecordsResponse;
@@ -31,7 +33,8 @@ class DeleteRecordsRetryTest {
     private Response answer(Request request) {
         if (request instanceof DeleteRecordsRequest deletion) {
             return DeleteRecordsResponse.DEFAULT.withTopics(deletion.topics().stream()
-                    .map(topic -> new DeleteRecordsResponse.Topic("t", List.of(answer(topic.partitions().getFirst()))))
+                    .map(it -> new DeleteRecordsResponse.Topic("t",
+                    it.partitions().stream().map(this::answer).toList()))
                     .toList());
         }
         var led = MetadataResponse.Partition.DEFAULT.withLeaderId(1);
@@ -47,11 +50,12 @@ class DeleteRecordsRetryTest {
         return new DeleteRecordsResponse.Partition(index, error == Errors.NONE ? row.offset() : -1, error);
     }
 
-    private DeleteRecordsResponse.Partition deleteInBoth() {
+    private long deleteInBoth() {
         new ScriptedBroker(universe, "one", this::answer);
-        Admin admin = Admin.open(universe.host("client").bootStepped(), Map.of("bootstrap.servers", "one:9092"));
-        var results = admin.deleteRecords(Map.of(STEADY, 5L, CHANGING, 7L));
-        assertEquals(5, results.get(STEADY).lowWatermark());
+        ClusterAdmin admin = ClusterAdmin.open(universe.host("client").bootStepped(),
+                Map.of("bootstrap.servers", "one:9092"));
+        var results = admin.offsets().deleteRecords(Map.of(STEADY, 5L, CHANGING, 7L)).await();
+        assertEquals(5, results.get(STEADY));
         assertEquals(1, attempts[STEADY.partition()]);
         return results.get(CHANGING);
     }
@@ -61,21 +65,21 @@ class DeleteRecordsRetryTest {
     void itWaitsForTheNewLeader(short error) {
         errorOf = attempt -> attempt < 3 ? error : Errors.NONE;
 
-        assertEquals(7, deleteInBoth().lowWatermark());
+        assertEquals(7, deleteInBoth());
     }
 
     @Test
     void itReportsTheErrorWhenTheCallTimesOut() {
         errorOf = _ -> Errors.LEADER_NOT_AVAILABLE;
 
-        assertEquals(Errors.LEADER_NOT_AVAILABLE, deleteInBoth().errorCode());
+        assertEquals(Errors.LEADER_NOT_AVAILABLE, assertThrows(Refused.class, this::deleteInBoth).code());
     }
 
     @Test
     void otherErrorsAreFinal() {
         errorOf = _ -> Errors.OFFSET_OUT_OF_RANGE;
 
-        assertEquals(Errors.OFFSET_OUT_OF_RANGE, deleteInBoth().errorCode());
+        assertEquals(Errors.OFFSET_OUT_OF_RANGE, assertThrows(Refused.class, this::deleteInBoth).code());
         assertEquals(1, attempts[CHANGING.partition()]);
     }
 }

@@ -3,9 +3,10 @@ package moldau.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import moldau.client.GroupDescription.Speaks;
-import moldau.client.GroupDescription.Type;
 import moldau.client.engine.admin.GroupConversion;
+import moldau.client.engine.admin.GroupDescription;
+import moldau.client.engine.admin.GroupDescription.Speaks;
+import moldau.client.engine.admin.GroupDescription.Type;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupDescribeResponse;

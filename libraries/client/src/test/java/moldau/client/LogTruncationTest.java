@@ -16,6 +16,7 @@ import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.consumer.LogTruncationException;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.BatchBuilder;
@@ -282,7 +283,7 @@ class LogTruncationTest {
     }
 
     private ListOffsetsResponse listed(ListOffsetsRequest.Partition asked) {
-        boolean isEnd = asked.timestamp() == Admin.LATEST;
+        boolean isEnd = asked.timestamp() == AdminOffsets.LATEST;
         var row = new ListOffsetsResponse.Partition(0, error(asked.currentLeaderEpoch()), -1,
                 isEnd ? log.size() : 0, isEnd ? epoch : log.getFirst().epoch());
         return ListOffsetsResponse.DEFAULT.withTopics(List.of(new ListOffsetsResponse.Topic("t", List.of(row))));

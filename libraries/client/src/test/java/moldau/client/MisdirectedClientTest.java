@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import moldau.base.World;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.conversation.Addressee;
@@ -79,8 +80,8 @@ class MisdirectedClientTest {
         return Producer.open(world, settings).send(Event.of("t", null, new byte[1]));
     }
 
-    private static String whoAnswers(Admin admin, int broker) {
-        return admin.replicas().logDirs(broker).getFirst().logDir();
+    private static String whoAnswers(ClusterAdmin admin, int broker) {
+        return admin.logDirs().describe(broker).getFirst().logDir();
     }
 
     @ParameterizedTest
@@ -117,7 +118,7 @@ class MisdirectedClientTest {
     @Test
     void aBootstrapConnectionIsCheckedBeforeItStandsForABroker() {
         two.identity = FIRST;
-        Admin admin = Admin.open(world, settings);
+        ClusterAdmin admin = ClusterAdmin.open(world, settings);
 
         Unreachable failure = assertThrows(Unreachable.class, () -> whoAnswers(admin, 2));
 
@@ -129,7 +130,7 @@ class MisdirectedClientTest {
     void theErrorNamesTheOtherCluster(int helloVersion) {
         greetUpTo(helloVersion);
         one.identity = STRANGER;
-        Admin admin = Admin.open(world, settings);
+        ClusterAdmin admin = ClusterAdmin.open(world, settings);
 
         Unreachable failure = assertThrows(Unreachable.class, () -> whoAnswers(admin, 1));
 
@@ -140,7 +141,7 @@ class MisdirectedClientTest {
     @ValueSource(ints = {4, 5})
     void aClientFollowsAClusterThatHasReplacedItsOwn(int helloVersion) {
         greetUpTo(helloVersion);
-        Admin admin = Admin.open(world, settings);
+        ClusterAdmin admin = ClusterAdmin.open(world, settings);
         assertEquals("shop1", whoAnswers(admin, 1));
         one.identity = STRANGER;
         two.identity = new Addressee("lab", 2);
@@ -148,7 +149,7 @@ class MisdirectedClientTest {
         two.disconnect();
         universe.run(2 * SECOND);
 
-        assertEquals("lab", admin.links().metadata(List.of(), false).clusterId());
+        assertEquals("lab", admin.nodes().metadata().clusterId());
         assertEquals("lab1", whoAnswers(admin, 1));
         assertEquals("lab2", whoAnswers(admin, 2));
     }
@@ -157,7 +158,7 @@ class MisdirectedClientTest {
     void brokersBehindOneAddressAreNotAskedForByTheirIds() {
         addressOfTwo = "one";
 
-        assertEquals("shop1", whoAnswers(Admin.open(world, settings), 1));
+        assertEquals("shop1", whoAnswers(ClusterAdmin.open(world, settings), 1));
     }
 
     @ParameterizedTest
@@ -166,14 +167,14 @@ class MisdirectedClientTest {
         settings.put(setting.split("=")[0], setting.split("=")[1]);
         one.identity = STRANGER;
 
-        assertEquals("lab1", whoAnswers(Admin.open(world, settings), 1));
+        assertEquals("lab1", whoAnswers(ClusterAdmin.open(world, settings), 1));
     }
 
     @Test
     void aCommandSaysAtOnceThatANameIsUnknown() {
-        Admin admin = Admin.open(world, Map.of("bootstrap.servers", "nowhere:9092"));
+        ClusterAdmin admin = ClusterAdmin.open(world, Map.of("bootstrap.servers", "nowhere:9092"));
 
-        Unreachable failure = assertThrows(Unreachable.class, admin::topics);
+        Unreachable failure = assertThrows(Unreachable.class, admin.topics()::list);
 
         assertTrue(failure.getMessage().startsWith("cannot connect to nowhere:9092"), failure.getMessage());
         assertTrue(universe.nowNanos() < SECOND);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.Api;
 import moldau.wire.message.ListGroupsRequest;
@@ -19,13 +20,13 @@ import org.junit.jupiter.api.Test;
 /// The admin client against a broker that offers what Apache Kafka 3.7 does.
 class OlderBrokerTest {
     private final Universe universe = new Universe(4, Weather.CALM);
-    private final Admin admin;
+    private final ClusterAdmin admin;
 
     OlderBrokerTest() {
         var broker = new ScriptedBroker(universe, "old", OlderBrokerTest::answer);
         broker.offer(Api.DESCRIBE_TOPIC_PARTITIONS, -1);
         broker.offer(Api.LIST_GROUPS, 4);
-        admin = Admin.open(universe.host("client").bootStepped(), Map.of("bootstrap.servers", "old:9092"));
+        admin = ClusterAdmin.open(universe.host("client").bootStepped(), Map.of("bootstrap.servers", "old:9092"));
     }
 
     private static Response answer(Request request) {
@@ -41,7 +42,7 @@ class OlderBrokerTest {
 
     @Test
     void topicsAreDescribedFromMetadata() {
-        var partitions = admin.describeTopics(List.of("t")).getFirst().partitions();
+        var partitions = admin.topics().describe(List.of("t")).getFirst().partitions();
 
         assertEquals(List.of(0, 1), partitions.stream().map(each -> each.partitionIndex()).toList());
         assertEquals(1, partitions.getFirst().leaderId());

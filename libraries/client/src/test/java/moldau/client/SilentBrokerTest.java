@@ -22,6 +22,8 @@ import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.config.AdminSettings;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.share.ShareWorker;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.Links;
@@ -337,29 +339,29 @@ class SilentBrokerTest {
                 .filter(each -> each.shareSessionEpoch() == 0).count(), "a new session was opened");
     }
 
-    private Admin admin() {
+    private ClusterAdmin admin() {
         var settings = Settings.parse(AdminSettings.TABLE, settings("bootstrap.servers", "first:9092,second:9092"));
-        return new Admin(Links.of(universe.host("admin").bootStepped(), settings.orThrow(), 60_000));
+        return new ClusterAdmin(Links.of(universe.host("admin").bootStepped(), settings.orThrow(), 60_000));
     }
 
     @Test
     void anAdminFollowsTheLeader() {
-        Admin admin = admin();
+        ClusterAdmin admin = admin();
         freezeFirst();
         long beganNanos = universe.nowNanos();
 
-        assertEquals(Map.of(PARTITION, 3L), admin.offsets(List.of(PARTITION), Admin.LATEST));
+        assertEquals(Map.of(PARTITION, 3L), admin.offsets().at(List.of(PARTITION), AdminOffsets.LATEST));
 
         assertTrue(universe.nowNanos() - beganNanos < 2_500 * MS);
     }
 
     @Test
     void anAdminFollowsTheCoordinator() {
-        Admin admin = admin();
+        ClusterAdmin admin = admin();
         freezeFirst();
         long beganNanos = universe.nowNanos();
 
-        assertEquals(0, admin.groups().committed("g").get(PARTITION).offset());
+        assertEquals(0, admin.groupOffsets().committed("g").get(PARTITION).offset());
 
         assertTrue(universe.nowNanos() - beganNanos < 2_500 * MS);
     }
@@ -380,12 +382,12 @@ class SilentBrokerTest {
 
         assertEquals("t", sent.resultNow().topic());
         assertEquals(List.of(3L), cluster.taken);
-        assertEquals(Map.of(PARTITION, 3L), admin().offsets(List.of(PARTITION), Admin.LATEST));
+        assertEquals(Map.of(PARTITION, 3L), admin().offsets().at(List.of(PARTITION), AdminOffsets.LATEST));
     }
 
     @Test
     void aChangeGoesOnlyToABrokerThatAnswers() {
-        Admin admin = admin();
+        ClusterAdmin admin = admin();
         freezeFirst();
 
         admin.links().askAny(CreateTopicsRequest.DEFAULT, CreateTopicsResponse.class);

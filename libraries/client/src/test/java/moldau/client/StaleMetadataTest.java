@@ -8,6 +8,7 @@ import java.util.Map;
 import moldau.base.World;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -49,20 +50,20 @@ class StaleMetadataTest {
                 .withBrokers(List.of(new MetadataResponse.Broker(1, advertised, 9092, null)));
     }
 
-    private Admin adminOfMovedBroker() {
-        Admin admin = Admin.open(world, Map.of("bootstrap.servers", "entrance:9092"));
+    private ClusterAdmin adminOfMovedBroker() {
+        ClusterAdmin admin = ClusterAdmin.open(world, Map.of("bootstrap.servers", "entrance:9092"));
         assertEquals("before", whoAnswers(admin));
         advertised = "after";
         return admin;
     }
 
-    private static String whoAnswers(Admin admin) {
-        return admin.replicas().logDirs(1).getFirst().logDir();
+    private static String whoAnswers(ClusterAdmin admin) {
+        return admin.logDirs().describe(1).getFirst().logDir();
     }
 
     @Test
     void anAdminFindsABrokerAtItsNewAddressOnceTheOldOneHasFailed() {
-        Admin admin = adminOfMovedBroker();
+        ClusterAdmin admin = adminOfMovedBroker();
         universe.host("before").kill();
 
         assertThrows(Unreachable.class, () -> whoAnswers(admin));
@@ -72,7 +73,7 @@ class StaleMetadataTest {
 
     @Test
     void anAdminDoesNotKeepAskingWhoeverHasTakenOverABrokersAddress() {
-        Admin admin = adminOfMovedBroker();
+        ClusterAdmin admin = adminOfMovedBroker();
 
         universe.run(301 * SECOND);
 

@@ -22,8 +22,10 @@ import moldau.base.settings.UpdateMode;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.TopicSettings;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.ApiException;
@@ -44,15 +46,15 @@ final class SettingEndsTest {
     @Test
     void everyValueThatTheControllerAcceptsLeavesTheNodeWorking() throws Exception {
         try (Moldau node = Moldau.start().createTopic(TOPIC, 1, COMPACTED);
-                var admin = Admin.open(Map.of("bootstrap.servers", node.bootstrapServers()));
+                var admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrapServers()));
                 var producer = producer(node.bootstrapServers(), "enable.idempotence", false, "retries", 0,
                         "linger.ms", 0)) {
             Runnable work = () -> write(node, producer);
             work.run();
 
-            assertTrue(tryEnds(admin, Admin.BROKER, "", BrokerSettings.TABLE, work) > 100);
-            assertTrue(tryEnds(admin, Admin.BROKER, "", ReplicationSettings.THROTTLES, work) > 5);
-            assertTrue(tryEnds(admin, Admin.TOPIC, TOPIC, TopicSettings.TABLE, work) > 50);
+            assertTrue(tryEnds(admin, AdminConfigs.BROKER, "", BrokerSettings.TABLE, work) > 100);
+            assertTrue(tryEnds(admin, AdminConfigs.BROKER, "", ReplicationSettings.THROTTLES, work) > 5);
+            assertTrue(tryEnds(admin, AdminConfigs.TOPIC, TOPIC, TopicSettings.TABLE, work) > 50);
 
             node.stop();
             node.restart();
@@ -77,16 +79,16 @@ final class SettingEndsTest {
     }
 
     /// @return how many values were accepted
-    private static int tryEnds(Admin admin, byte type, String name, SettingTable table, Runnable work) {
+    private static int tryEnds(ClusterAdmin admin, byte type, String name, SettingTable table, Runnable work) {
         int accepted = 0;
         for (Setting<?> setting : table.all()) {
-            if (type == Admin.BROKER && setting.traits().updateMode() == UpdateMode.READ_ONLY) continue;
+            if (type == AdminConfigs.BROKER && setting.traits().updateMode() == UpdateMode.READ_ONLY) continue;
             for (String value : ends(setting)) {
                 if (!alter(admin, type, name, setting.key(), value)) continue;
                 accepted++;
                 work.run();
             }
-            alter(admin, type, name, setting.key(), type == Admin.TOPIC ? COMPACTED.get(setting.key()) : null);
+            alter(admin, type, name, setting.key(), type == AdminConfigs.TOPIC ? COMPACTED.get(setting.key()) : null);
         }
         return accepted;
     }
@@ -107,10 +109,10 @@ final class SettingEndsTest {
     }
 
     /// @param value null to delete the setting
-    private static boolean alter(Admin admin, byte type, String name, String key, String value) {
-        byte operation = value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET;
+    private static boolean alter(ClusterAdmin admin, byte type, String name, String key, String value) {
+        byte operation = value == null ? ConfigOp.DELETE : ConfigOp.SET;
         try {
-            admin.alterConfigs(type, name, List.of(new Admin.ConfigOp(key, operation, value)));
+            admin.configs().alter(type, name, List.of(new ConfigOp(key, operation, value)));
             return true;
         } catch (Refused _) {
             return false;

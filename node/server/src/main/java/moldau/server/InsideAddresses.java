@@ -17,9 +17,9 @@ import moldau.broker.config.AdvertisedListener;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.connection.BoundListener;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.server.client.NodeConnection;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
@@ -130,7 +130,7 @@ final class InsideAddresses {
     /// @return null if the broker does not tell where it listens, or takes no connection there
     private static Endpoint find(Entrance entrance, String innerHost, NodeConnection cluster) {
         try (var socket = new Socket()) {
-            var settings = cluster.ask(NodeConnection.Job.ADDRESSES, admin -> admin.configs(Admin.BROKER,
+            var settings = cluster.ask(NodeConnection.Job.ADDRESSES, admin -> admin.configs().of(AdminConfigs.BROKER,
                     Integer.toString(entrance.broker()), List.of(BrokerSettings.LISTENERS.key())));
             Endpoint bound = settings.isEmpty() ? null
                     : Listener.addressesIn(settings.getFirst().value()).get(entrance.listener());

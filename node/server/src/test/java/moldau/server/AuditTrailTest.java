@@ -24,11 +24,14 @@ import moldau.base.settings.Secret;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.Principal;
 import moldau.broker.metadata.Format;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.server.audit.AuditLine;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
@@ -80,7 +83,7 @@ class AuditTrailTest {
 
     private static Server controller;
     private static Server broker;
-    private static Admin admin;
+    private static ClusterAdmin admin;
     private static AuditProbe log;
 
     @BeforeAll
@@ -114,7 +117,7 @@ class AuditTrailTest {
         NodeSettings second = ((NodeSettings.Read.Good) NodeSettings.development(settings)).node();
         new NodeStorage(second).format(controller.node().clusterId(), Format.Quorum.None.ELSEWHERE, List.of(), false);
         broker = Server.start(second);
-        admin = Admin.open(as("admin", PASSWORD, "ops"));
+        admin = ClusterAdmin.open(as("admin", PASSWORD, "ops"));
         log = new AuditProbe(dir.resolve("audit"), List.of(controller, broker));
     }
 
@@ -135,18 +138,18 @@ class AuditTrailTest {
                 "sasl.jaas.config", PLAIN + "username=" + user + " password=\"" + password + "\";"));
     }
 
-    private static void create(Admin by, String topic) {
-        by.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of("retention.ms", "1000000")), false);
+    private static void create(ClusterAdmin by, String topic) {
+        by.topics().create(new TopicSpec(topic, 1, (short) 1, Map.of("retention.ms", "1000000")), false);
     }
 
     @Test
     void aForwardedChangeAppearsOnceWithItsClientAndItsOutcome() throws Exception {
-        admin.createTopic(new Admin.NewTopic("orders", 1, (short) 1, Map.of()), true);
+        admin.topics().create(new TopicSpec("orders", 1, (short) 1, Map.of()), true);
         create(admin, "orders");
         assertThrows(Refused.class, () -> create(admin, "orders"));
-        try (Admin bob = Admin.open(as("bob", PASSWORD, "shop"))) {
-            assertThrows(Refused.class, () -> bob.deleteTopic("orders"));
-            assertThrows(Refused.class, () -> bob.configs(Admin.TOPIC, "orders", null));
+        try (ClusterAdmin bob = ClusterAdmin.open(as("bob", PASSWORD, "shop"))) {
+            assertThrows(Refused.class, () -> bob.topics().delete("orders"));
+            assertThrows(Refused.class, () -> bob.configs().of(AdminConfigs.TOPIC, "orders", null));
         }
 
         assertEquals(List.of("User:admin CreateTopics success partitions=1 replicas=1 retention.ms=1000000",
@@ -170,7 +173,7 @@ class AuditTrailTest {
                 .withRequestPrincipal(new Principal("User", "bob", false).toBytes())
                 .withClientHostAddress(new byte[] {10, 0, 0, 7});
 
-        try (Admin apache = Admin.open(as("node", PASSWORD, "3"))) {
+        try (ClusterAdmin apache = ClusterAdmin.open(as("node", PASSWORD, "3"))) {
             apache.links().ask(new Endpoint("127.0.0.1", HELD.getLocalPort()), envelope).get();
         }
 
@@ -199,10 +202,10 @@ class AuditTrailTest {
 
     @Test
     void loginsAreRecordedWithTheNameThatWasClaimed() throws Exception {
-        try (Admin wrong = Admin.open(as("bob", "wrong-sesame", "guess"))) {
-            assertThrows(Refused.class, wrong::describeCluster);
+        try (ClusterAdmin wrong = ClusterAdmin.open(as("bob", "wrong-sesame", "guess"))) {
+            assertThrows(Refused.class, wrong.nodes()::describe);
         }
-        admin.describeCluster();
+        admin.nodes().describe();
 
         AuditLine refused = log.await(it -> it.operation().equals("Logon") && !it.isSuccess());
         assertEquals("User:bob Logon denied PLAIN (Authentication failed: Invalid username or password)",
@@ -217,8 +220,8 @@ class AuditTrailTest {
         var settings = Map.of("listener.name.clients.ssl.key.password", "sesame", "vendor.token", "sesame",
                 "moldau.mirror.old.client.sasl.jaas.config", "sesame", "moldau.mirror.old.topics", "a.*",
                 "sasl.oauthbearer.jwks.endpoint.url", "https://me:sesame@localhost/keys");
-        assertThrows(Refused.class, () -> admin.alterConfigs(Admin.BROKER, "", settings.entrySet().stream()
-                .map(it -> new Admin.ConfigOp(it.getKey(), Admin.ConfigOp.SET, it.getValue())).toList()));
+        assertThrows(Refused.class, () -> admin.configs().alter(AdminConfigs.BROKER, "", settings.entrySet().stream()
+                .map(it -> new ConfigOp(it.getKey(), ConfigOp.SET, it.getValue())).toList()));
 
         assertEquals(List.of("User:admin AlterUserScramCredentials success mechanism=SCRAM-SHA-512"),
                 log.about("carol"));
@@ -233,7 +236,7 @@ class AuditTrailTest {
         var all = DescribeDelegationTokenRequest.DEFAULT;
         // The broker learns of the token after the controller has responded.
         while (admin.links().askAny(all, DescribeDelegationTokenResponse.class).tokens().isEmpty()) Thread.sleep(5);
-        try (Admin bob = Admin.open(as("bob", PASSWORD, "shop"))) {
+        try (ClusterAdmin bob = ClusterAdmin.open(as("bob", PASSWORD, "shop"))) {
             assertEquals(List.of(), bob.links().askAny(all, DescribeDelegationTokenResponse.class).tokens());
         }
 
@@ -246,7 +249,7 @@ class AuditTrailTest {
         var report = DescribeUserScramCredentialsRequest.DEFAULT.withIncludeKeys(true)
                 .withBackup(new DescribeUserScramCredentialsRequest.Backup("s3://me:sesame@bucket", true, "mine", 3));
         admin.users().set("dave", ScramMechanism.SHA_512, 4096, new Secret("sesame"));
-        try (Admin eve = Admin.open(as("eve", PASSWORD, "moldau-backup"))) {
+        try (ClusterAdmin eve = ClusterAdmin.open(as("eve", PASSWORD, "moldau-backup"))) {
             for (var each : List.of(AclOperation.DESCRIBE_CONFIGS, AclOperation.DESCRIBE, AclOperation.ALTER)) {
                 assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
                         eve.links().askAny(report, DescribeUserScramCredentialsResponse.class).errorCode());
@@ -269,7 +272,7 @@ class AuditTrailTest {
         var request = new DescribeShareGroupOffsetsRequest(List.of(new DescribeShareGroupOffsetsRequest.Group(
                 "workers", List.of(new DescribeShareGroupOffsetsRequest.Topic("salaries", List.of(0))))));
 
-        try (Admin bob = Admin.open(as("bob", PASSWORD, "shop"))) {
+        try (ClusterAdmin bob = ClusterAdmin.open(as("bob", PASSWORD, "shop"))) {
             bob.links().askAny(request, DescribeShareGroupOffsetsResponse.class);
         }
 
@@ -289,8 +292,8 @@ class AuditTrailTest {
 
     @Test
     void whatNodesDoByThemselvesIsRecordedOnce() throws Exception {
-        admin.links().coordinator("billing");
-        var id = admin.createTopic(new Admin.NewTopic("gone", 1, (short) 1, Map.of()), false).topicId();
+        admin.groups().coordinator("billing");
+        var id = admin.topics().create(new TopicSpec("gone", 1, (short) 1, Map.of()), false).topicId();
         var deletion = DeleteTopicsRequest.DEFAULT.withTopics(List.of(new DeleteTopicsRequest.Topic(null, id)))
                 .withTimeoutMs(60_000);
         admin.links().askAny(deletion, DeleteTopicsResponse.class);
@@ -322,7 +325,7 @@ class AuditTrailTest {
         var logger = (Logger) LoggerFactory.getLogger("kafka.authorizer.logger");
         logger.addAppender(appender);
         logger.setLevel(Level.DEBUG);
-        try (Admin bob = Admin.open(as("bob", PASSWORD, "shop"))) {
+        try (ClusterAdmin bob = ClusterAdmin.open(as("bob", PASSWORD, "shop"))) {
             create(admin, "logged");
             assertThrows(Refused.class, () -> create(bob, "other"));
         } finally {

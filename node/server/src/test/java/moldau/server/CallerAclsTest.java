@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import moldau.broker.access.NodePass;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Format;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
@@ -67,7 +67,7 @@ class CallerAclsTest {
 
     private static Server first;
     private static Server second;
-    private static Admin admin;
+    private static ClusterAdmin admin;
 
     private record Reply(int status, String head, String body) {}
 
@@ -91,7 +91,7 @@ class CallerAclsTest {
                 "moldau.durability", "replicated", "broker.session.timeout.ms", "60000",
                 "offsets.topic.num.partitions", "1"));
         first = Server.startDevelopment(settings);
-        admin = Admin.open(as("admin"));
+        admin = ClusterAdmin.open(as("admin"));
         grant(cluster("node", AclOperation.CLUSTER_ACTION), topics("ann", ALLOWED), topics("ANONYMOUS", ALLOWED),
                 acl(ResourceType.TOPIC, "orders", "bob", "*", AclOperation.DESCRIBE));
         settings.putAll(Map.of("node.id", "2", "process.roles", "broker", "log.dirs", dir.resolve("2").toString(),
@@ -240,31 +240,32 @@ class CallerAclsTest {
         String forOther = NodePass.forCaller(issuer, OTHER);
         for (String forged : List.of(forOther.replace(OTHER, ALLOWED), forOther.replace(OTHER, "self"),
                 "2" + forOther.substring(1), "9999999999 self 00", ALLOWED)) {
-            try (Admin client = presenting("ann", forged)) {
+            try (ClusterAdmin client = presenting("ann", forged)) {
                 Links links = client.links();
                 assertThrows(Unreachable.class,
                         () -> links.await(links.ask(links.bootstrap().getFirst(), MetadataRequest.DEFAULT)), forged);
             }
         }
-        try (Admin withoutClusterAction = presenting("ann", NodePass.forSelf(issuer));
-                Admin withoutPass = Admin.open(as("node")); Admin node = presenting("node", NodePass.forSelf(issuer))) {
-            assertThrows(Refused.class, () -> withoutClusterAction.topic("orders"));
-            assertThrows(Refused.class, () -> withoutPass.topic("orders"));
-            assertEquals("orders", node.topic("orders").name());
-            assertThrows(Refused.class, () -> node.deleteTopic("orders"));
-            assertNull(node.topic("missing"));
+        try (ClusterAdmin withoutClusterAction = presenting("ann", NodePass.forSelf(issuer));
+                ClusterAdmin withoutPass = ClusterAdmin.open(as("node")); ClusterAdmin node = presenting("node",
+                        NodePass.forSelf(issuer))) {
+            assertThrows(Refused.class, () -> withoutClusterAction.topics().find("orders"));
+            assertThrows(Refused.class, () -> withoutPass.topics().find("orders"));
+            assertEquals("orders", node.topics().find("orders").name());
+            assertThrows(Refused.class, () -> node.topics().delete("orders"));
+            assertNull(node.topics().find("missing"));
         }
     }
 
-    private static Admin presenting(String user, String pass) {
+    private static ClusterAdmin presenting(String user, String pass) {
         Map<String, String> settings = as(user);
         settings.put(Links.NODE_PASS, pass);
-        return Admin.open(settings);
+        return ClusterAdmin.open(settings);
     }
 
     @Test
     void aNodeWithOnlyClusterActionReportsConsumerLag() throws Exception {
-        admin.groups().commit("billing", Map.of(new TopicPartition("orders", 0), 1L));
+        admin.groupOffsets().commit("billing", Map.of(new TopicPartition("orders", 0), 1L));
         String tags = "{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} ";
         await(() -> {
             String metrics = http(first, OTHER, "GET /metrics", "").body + http(second, OTHER, "GET /metrics", "").body;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Format;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.state.cluster.Bootstrap;
@@ -116,8 +116,8 @@ class ConsoleDuringOutageTest {
 
     private static void write(Server broker) {
         var connection = broker.clientSettings();
-        try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection)) {
-            admin.createTopic(CreateTopicsRequest.Topic.DEFAULT.withName("orders").withNumPartitions(-1)
+        try (ClusterAdmin admin = ClusterAdmin.open(connection); Producer producer = Producer.open(connection)) {
+            admin.topics().create(CreateTopicsRequest.Topic.DEFAULT.withName("orders").withNumPartitions(-1)
                     .withReplicationFactor((short) -1).withAssignments(List.of(
                             new CreateTopicsRequest.Assignment(0, List.of(2, 3)),
                             new CreateTopicsRequest.Assignment(1, List.of(3, 2)))), false);

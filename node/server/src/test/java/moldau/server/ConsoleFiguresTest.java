@@ -8,12 +8,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.consumer.KafkaShareConsumer;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.wire.batch.Header;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,10 +42,10 @@ class ConsoleFiguresTest {
                         "rsm.config.storage.root", Files.createDirectory(directory.resolve("tier")).toString(),
                         "rlmm.config.remote.log.metadata.topic.num.partitions", "1",
                         "remote.log.manager.task.interval.ms", "100"));
-                Admin admin = Admin.open(server.clientSettings());
+                ClusterAdmin admin = ClusterAdmin.open(server.clientSettings());
                 Producer producer = Producer.open(server.clientSettings())) {
             var console = new HttpProbe(server);
-            admin.createTopic(new Admin.NewTopic("tiered", 1, (short) 1, Map.of("remote.storage.enable", "true",
+            admin.topics().create(new TopicSpec("tiered", 1, (short) 1, Map.of("remote.storage.enable", "true",
                     "segment.bytes", "1048576", "local.retention.bytes", "1")), false);
             for (int i = 0; i < 3; i++) producer.send(Event.of("tiered", null, new byte[RECORD_BYTES])).join();
             work(server, admin, producer);
@@ -50,7 +53,7 @@ class ConsoleFiguresTest {
             console.await("/api/groups/workers", "\"queue\":{\"unfinished\":1,\"redeliveries\":1,\"deliveryLimit\":5",
                     "\"deadLetterTopic\":\"dlq.jobs\",\"deadLetters\":1");
             console.await("/api/topics/dlq.jobs/records", "mail", "t-1");
-            admin.deleteTopic("dlq.jobs");
+            admin.topics().delete("dlq.jobs");
             console.await("/api/groups/workers", "dlq.jobs does not exist");
             console.await("/api/groups", "\"name\":\"workers\",\"kind\":\"share\",\"state\":\"Empty\"");
             console.await("/metrics", "share_group_count{state=\"Empty\"} 1", "num_partitions{state=\"active\"} 1");
@@ -62,13 +65,13 @@ class ConsoleFiguresTest {
     }
 
     /// Accepts one job, rejects one and releases one.
-    private static void work(Server server, Admin admin, Producer producer) {
-        admin.createTopic(new Admin.NewTopic("jobs", 1, (short) 1, Map.of()), false);
-        admin.createTopic(new Admin.NewTopic("dlq.jobs", 1, (short) 1,
+    private static void work(Server server, ClusterAdmin admin, Producer producer) {
+        admin.topics().create(new TopicSpec("jobs", 1, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec("dlq.jobs", 1, (short) 1,
                 Map.of("errors.deadletterqueue.group.enable", "true")), false);
-        admin.alterConfigs(Admin.GROUP, "workers", List.of(
-                new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest"),
-                new Admin.ConfigOp("errors.deadletterqueue.topic.name", Admin.ConfigOp.SET, "dlq.jobs")));
+        admin.configs().alter(AdminConfigs.GROUP, "workers", List.of(
+                new ConfigOp("share.auto.offset.reset", ConfigOp.SET, "earliest"),
+                new ConfigOp("errors.deadletterqueue.topic.name", ConfigOp.SET, "dlq.jobs")));
         var job = new Event("jobs", 0, Event.NOW, null, "mail".getBytes(UTF_8), List.of(Header.of("trace", "t-1")));
         var outcomes = List.of(AcknowledgeType.ACCEPT, AcknowledgeType.REJECT, AcknowledgeType.RELEASE);
         for (int i = 0; i < outcomes.size(); i++) producer.send(job).join();

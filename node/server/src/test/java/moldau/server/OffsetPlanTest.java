@@ -6,10 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.status.OffsetPlan;
 import moldau.status.OffsetPlan.Target;
 import org.junit.jupiter.api.Test;
@@ -28,14 +29,14 @@ class OffsetPlanTest {
     void everyTargetEndsInsideTheLogAndNothingChangesBeforeItIsApplied() {
         try (Server server = Server.startDevelopment(Map.of("log.dirs", data.toString(), "moldau.http.listeners", "",
                 "offsets.topic.num.partitions", "1", "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0"));
-                Admin admin = Admin.open(server.clientSettings());
+                ClusterAdmin admin = ClusterAdmin.open(server.clientSettings());
                 Producer producer = Producer.open(server.clientSettings())) {
             long nowMs = System.currentTimeMillis();
-            admin.createTopic(new Admin.NewTopic("orders", 1, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec("orders", 1, (short) 1, Map.of()), false);
             for (int i = 0; i < 10; i++) producer.send(new Event("orders", 0, nowMs + i, null, null, List.of()));
             producer.flush();
-            admin.deleteRecords(Map.of(ORDERS, 2L));
-            admin.groups().commit("billing", Map.of(ORDERS, 5L));
+            admin.offsets().deleteRecords(Map.of(ORDERS, 2L)).await().all();
+            admin.groupOffsets().commit("billing", Map.of(ORDERS, 5L));
 
             Map.<Target, Integer>ofEntries(Map.entry(Target.EARLIEST, 2), Map.entry(Target.LATEST, 10),
                     Map.entry(new Target.AfterStart(Long.MAX_VALUE - 1), 10), Map.entry(new Target.BeforeEnd(3), 7),
@@ -49,11 +50,11 @@ class OffsetPlanTest {
             assertEquals(Set.of(ORDERS), late.withoutRecordAtTime());
             assertEquals(Map.of(ORDERS, 5L), late.current());
             late.apply();
-            assertEquals(10, admin.groups().committed("billing").get(ORDERS).offset());
+            assertEquals(10, admin.groupOffsets().committed("billing").get(ORDERS).offset());
         }
     }
 
-    private static OffsetPlan plan(Admin admin, Target target) {
+    private static OffsetPlan plan(ClusterAdmin admin, Target target) {
         return OffsetPlan.of(admin, "billing").move(List.of(ORDERS), target);
     }
 }

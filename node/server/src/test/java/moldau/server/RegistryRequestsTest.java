@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RegistryClient;
@@ -106,7 +106,7 @@ class RegistryRequestsTest {
             default -> RestResponse.of(new RegistryError(RegistryError.FORBIDDEN, "not for this user"));
         };
 
-        try (Admin admin = Admin.open(server.clientSettings())) {
+        try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings())) {
             assertThrows(RegistryError.class, () -> SchemaImport.run(source, new SchemaStore(() -> admin), _ -> true));
         }
 

@@ -23,13 +23,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Decoded;
@@ -60,7 +62,7 @@ class RegistryTest {
     static Path folder;
 
     private static Server server;
-    private static Admin admin;
+    private static ClusterAdmin admin;
     private static Producer producer;
     private static Registry http;
 
@@ -69,12 +71,12 @@ class RegistryTest {
         server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", folder.toString(), "moldau.http.listeners", "http://127.0.0.1:0",
                 "moldau.durability", "replicated"));
-        admin = Admin.open(server.clientSettings());
+        admin = ClusterAdmin.open(server.clientSettings());
         producer = Producer.open(server.clientSettings());
         http = new RemoteRegistry(server.consoleAddress().orElseThrow());
         assertEquals("[]", ask("GET /subjects"));
-        assertEquals(null, admin.topic(SchemaStore.TOPIC), "reading makes no topic");
-        admin.createTopic(new Admin.NewTopic(SchemaStore.TOPIC, 1, (short) 1, Map.of("cleanup.policy", "compact")),
+        assertEquals(null, admin.topics().find(SchemaStore.TOPIC), "reading makes no topic");
+        admin.topics().create(new TopicSpec(SchemaStore.TOPIC, 1, (short) 1, Map.of("cleanup.policy", "compact")),
                 false);
         try (var sample = RegistryTest.class.getResourceAsStream("schemas-topic.txt")) {
             new String(sample.readAllBytes(), StandardCharsets.UTF_8).lines().skip(1).map(line -> line.split("\t"))
@@ -130,7 +132,7 @@ class RegistryTest {
         try (Consumer consumer = Consumer.open(server.clientSettings())) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, 0);
-            long end = admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+            long end = admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
             while (consumer.position(partition) < end) {
                 for (Received each : consumer.poll(Duration.ofMillis(100))) {
                     records.add(new SchemaRecord(new String(each.key()),
@@ -257,7 +259,7 @@ class RegistryTest {
         Decoded decoded = new RecordDecoder(new RegistryClient(http)).value(new Received("marked", 0, 0, 0, false,
                 null, value, List.of(mark(guid)), 0));
         assertEquals("{\"b\":5}", assertInstanceOf(Decoded.Text.class, decoded).text());
-        admin.createTopic(new Admin.NewTopic("marked", 1, (short) 1, Map.of("moldau.schema.required", "value")), false);
+        admin.topics().create(new TopicSpec("marked", 1, (short) 1, Map.of("moldau.schema.required", "value")), false);
         Function<UUID, Event> event = named -> new Event("marked", Event.ANY, Event.NOW, null, value,
                 List.of(mark(named)));
         assertEquals(0, producer.send(event.apply(guid)).get().offset());
@@ -331,7 +333,7 @@ class RegistryTest {
 
     @Test
     void aTopicRefusesWhatNamesNoKnownSchema() throws Exception {
-        admin.createTopic(new Admin.NewTopic("strict", 1, (short) 1, Map.of("moldau.schema.required", "value")), false);
+        admin.topics().create(new TopicSpec("strict", 1, (short) 1, Map.of("moldau.schema.required", "value")), false);
         // The node hears nothing of this one but by the topic.
         int id = register(new RegistryClient(new LocalRegistry(new SchemaStore(() -> admin))), "strict", "'null'");
 

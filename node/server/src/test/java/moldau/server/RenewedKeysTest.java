@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.tls.Authority;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.state.cluster.ConfigResource;
@@ -41,8 +41,8 @@ class RenewedKeysTest {
                 "inter.broker.listener.name", "SSL", "log.dirs", dir.resolve("data").toString(),
                 "moldau.http.listeners", "", "moldau.durability", "replicated", "ssl.keystore.type", "PEM",
                 "listener.security.protocol.map", "SSL:SSL,CONTROLLER:PLAINTEXT", LOCATION, first.toString()));
-                Admin operator = Admin.open(server.clientSettings());
-                Admin idle = Admin.open(server.clientSettings())) {
+                ClusterAdmin operator = ClusterAdmin.open(server.clientSettings());
+                ClusterAdmin idle = ClusterAdmin.open(server.clientSettings())) {
             var change = new IncrementalAlterConfigsRequest.Resource(ConfigResource.BROKER, "1", List.of(
                     new IncrementalAlterConfigsRequest.Config("listener.name.ssl." + LOCATION, (byte) 0,
                             second.toString())));
@@ -51,7 +51,7 @@ class RenewedKeysTest {
                     IncrementalAlterConfigsResponse.class).responses().getFirst().errorCode());
             while (!shows(server, second)) Thread.sleep(200);
             Files.writeString(first, Files.readString(second));
-            assertAll(idle::describeCluster,
+            assertAll(idle.nodes()::describe,
                     () -> assertEquals(second.toString(), server.clientSettings().get(LOCATION)));
         }
     }
@@ -63,8 +63,8 @@ class RenewedKeysTest {
     private static boolean shows(Server server, Path certificate) {
         var settings = new HashMap<>(server.clientSettings());
         settings.put("ssl.truststore.location", certificate.toString());
-        try (Admin admin = Admin.open(settings)) {
-            admin.describeCluster();
+        try (ClusterAdmin admin = ClusterAdmin.open(settings)) {
+            admin.nodes().describe();
             return true;
         } catch (Refused | Unreachable _) {
             return false;

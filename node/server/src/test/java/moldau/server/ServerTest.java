@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +49,8 @@ class ServerTest {
 
         settings.put("process.roles", "broker,controller");
         try (Server server = Server.start(settings);
-                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            assertEquals(7, admin.describeCluster(false).brokers().getFirst().brokerId());
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            assertEquals(7, admin.nodes().describe(false, false).brokers().getFirst().brokerId());
         }
     }
 
@@ -61,8 +61,8 @@ class ServerTest {
         var kafkas = new ObjectName("kafka.server:*");
         URI pages;
         try (Server server = start("http://127.0.0.1:0");
-                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            assertNotNull(admin.describeCluster(false).clusterId());
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            assertNotNull(admin.nodes().describe(false, false).clusterId());
             pages = URI.create(server.consoleAddress().orElseThrow());
             assertEquals("ready\n", get(pages.resolve("/ready")));
             assertEquals("alive\n", get(pages.resolve("/live")));

@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.consumer.RecordTimes;
 import moldau.client.net.Links;
 import moldau.registry.rest.LocalRegistry;
@@ -19,10 +19,6 @@ import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
 import moldau.wire.acl.AclOperation;
-import moldau.wire.conversation.ClusterPermission;
-import moldau.wire.message.DescribeAclsResponse;
-import moldau.wire.message.DescribeClusterRequest;
-import moldau.wire.message.DescribeClusterResponse;
 
 /// The Kafka clients that act for one HTTP caller. They connect on first use, so that an unused console costs nothing.
 public final class CallerClients implements AutoCloseable {
@@ -41,8 +37,8 @@ public final class CallerClients implements AutoCloseable {
     private volatile Supplier<String> shownAddress;
     private volatile IntFunction<String> shownBrokers = _ -> null;
     private RegistryClient schemas;
-    private Admin admin;
-    private Admin quickAdmin;
+    private ClusterAdmin admin;
+    private ClusterAdmin quickAdmin;
     private Producer producer;
     private boolean isClosed;
 
@@ -98,7 +94,7 @@ public final class CallerClients implements AutoCloseable {
     ///
     /// @throws Refused if the broker rejects them
     public void knock() {
-        quickAdmin().describeCluster();
+        quickAdmin().nodes().describe();
     }
 
     /// Whether the caller has `Describe` on the cluster. Check this before showing anything that the node knows by
@@ -114,13 +110,7 @@ public final class CallerClients implements AutoCloseable {
     }
 
     private boolean may(AclOperation operation) {
-        Links links = quickAdmin().links();
-        var answer = (DescribeClusterResponse) links.await(links.askSomebody(
-                DescribeClusterRequest.DEFAULT.withIncludeClusterAuthorizedOperations(true), links.bootstrap()));
-        return ClusterPermission.byOperations(answer.clusterAuthorizedOperations(), operation).orElseGet(() -> {
-            var acls = links.await(links.askSomebody(ClusterPermission.PROBE, links.bootstrap()));
-            return ClusterPermission.byProbe((DescribeAclsResponse) acls, operation);
-        });
+        return quickAdmin().nodes().bootstrapPermits(operation);
     }
 
     /// Uses the given schema registry, instead of a private one that reads the cluster's schema topic.
@@ -148,27 +138,27 @@ public final class CallerClients implements AutoCloseable {
         return schemas;
     }
 
-    public synchronized Admin admin() {
+    public synchronized ClusterAdmin admin() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
-        if (isDue(admin)) admin = Admin.open(ofPage(settings(Map.of("request.timeout.ms", "10000"))));
+        if (isDue(admin)) admin = ClusterAdmin.open(ofPage(settings(Map.of("request.timeout.ms", "10000"))));
         return admin;
     }
 
     /// For requests that a broker answers from its own metadata. A connection's responses come in order, so on the
     /// connections of [#admin] they would wait behind a request for a controller or a leader that is gone.
-    public synchronized Admin quickAdmin() {
+    public synchronized ClusterAdmin quickAdmin() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (isDue(quickAdmin)) {
-            quickAdmin = Admin.open(
+            quickAdmin = ClusterAdmin.open(
                     ofPage(settings(Map.of("request.timeout.ms", "10000", "default.api.timeout.ms", "10000"))));
         }
         return quickAdmin;
     }
 
     /// Whether a client has to be opened. One whose event loop has failed is closed, to be replaced.
-    private static boolean isDue(Admin client) {
+    private static boolean isDue(ClusterAdmin client) {
         if (client == null) return true;
-        if (!client.links().failure().hasHappened()) return false;
+        if (!client.hasFailed()) return false;
         client.close();
         return true;
     }

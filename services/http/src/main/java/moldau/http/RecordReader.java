@@ -115,7 +115,7 @@ public final class RecordReader implements AutoCloseable {
 
     /// Whether a bug, or a full heap, has ended the consumer's event loop.
     public boolean hasFailed() {
-        return consumer.admin().links().failure().hasHappened();
+        return consumer.admin().hasFailed();
     }
 
     /// Closes the consumer without leaving its group. To leave the group, close [#consumer] first.

@@ -22,10 +22,11 @@ import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
 import moldau.base.objectstore.StoreFault;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.PartitionLeader;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.stored.PartitionLeader;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -56,7 +57,7 @@ public final class Backup {
                     .asMatchPredicate();
     private static final int ROUNDS_MAX = 10;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final BackupStore store;
     private final Options options;
     private final Consumer<String> notes;
@@ -112,7 +113,7 @@ public final class Backup {
     }
 
     /// @param notes gets a sentence for each thing that the operator should know; called on several threads
-    public Backup(Admin admin, BackupStore store, Options options, Consumer<String> notes) {
+    public Backup(ClusterAdmin admin, BackupStore store, Options options, Consumer<String> notes) {
         this.admin = admin;
         this.store = store;
         this.options = options;
@@ -121,15 +122,15 @@ public final class Backup {
         this.notes = note -> {
             if (said.add(note)) notes.accept(note);
         };
-        this.startedMs = admin.links().wallMs();
+        this.startedMs = admin.wallMs();
         this.id = BackupStore.idAt(startedMs);
     }
 
     public Manifest run() {
-        var begun = new Manifest.Summary(id, admin.describeCluster().clusterId(), startedMs, startedMs, 0, 0, 0,
+        var begun = new Manifest.Summary(id, admin.nodes().describe().clusterId(), startedMs, startedMs, 0, 0, 0,
                 selection(), false, store.keyPair());
-        try (BackupLock lock = BackupLock.take(store, id, admin.links()::wallMs)) {
-            checkpoint = new Checkpoint(store, begun, admin.links()::wallMs);
+        try (BackupLock lock = BackupLock.take(store, id, admin::wallMs)) {
+            checkpoint = new Checkpoint(store, begun, admin::wallMs);
             Manifest manifest;
             try {
                 manifest = copyCluster(begun);
@@ -148,7 +149,7 @@ public final class Backup {
     private Manifest copyCluster(Manifest.Summary begun) {
         ClusterState state = new Inventory(admin, notes).readWithoutGroups();
         List<String> uncopied = new UncopiedState(admin).ofBackup();
-        List<MetadataResponse.Topic> all = admin.topics();
+        List<MetadataResponse.Topic> all = admin.topics().list();
         checkHidden(all);
         List<Source> sources = sources(all);
         var key = new KeyRequirement(admin, store, notes);
@@ -165,7 +166,7 @@ public final class Backup {
         long bytes = topics.stream().mapToLong(Topic::bytes).sum();
         long newBytes = Manifest.files(topics).stream().filter(this::isOwn).mapToLong(RecordFile::bytes).sum();
         assert newBytes <= bytes : newBytes + " of " + bytes;
-        var summary = new Manifest.Summary(id, begun.clusterId(), startedMs, admin.links().wallMs(), topics.size(),
+        var summary = new Manifest.Summary(id, begun.clusterId(), startedMs, admin.wallMs(), topics.size(),
                 bytes, newBytes, selection(), isExempt, begun.keyPair());
         return new Manifest(summary, topics, state.with(last.cut.groups()).withoutOffsetsOf(last.replaced),
                 new Manifest.Coverage(last.cut.wallMs(), uncopied, flaws));
@@ -177,7 +178,7 @@ public final class Backup {
         List<Integer> leaders = sources.stream().filter(each -> each.config("remote.storage.enable").equals("true"))
                 .flatMap(each -> each.topic.partitions().stream()).map(each -> each.leaderId()).distinct().toList();
         return !leaders.contains(-1) ? leaders
-                : admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
+                : admin.nodes().describe().brokers().stream().map(each -> each.brokerId()).toList();
     }
 
     private boolean isOwn(RecordFile file) {
@@ -209,11 +210,11 @@ public final class Backup {
     /// Fails if the user may not describe a selected topic. Metadata omits such topics, so the backup would look
     /// complete, and pruning would delete the backups that have them.
     private void checkHidden(List<MetadataResponse.Topic> visible) {
-        var names = new TreeSet<>(admin.configured(Admin.TOPIC));
+        var names = new TreeSet<>(admin.configs().configured(AdminConfigs.TOPIC));
         visible.forEach(each -> names.remove(each.name()));
         names.removeIf(name -> INTERNAL.contains(name) || !isChosen(name));
         if (names.isEmpty()) return;
-        for (MetadataResponse.Topic each : admin.links().metadata(List.copyOf(names), false).topics()) {
+        for (MetadataResponse.Topic each : admin.topics().withBrokers(List.copyOf(names)).topics()) {
             if (each.errorCode() != Errors.TOPIC_AUTHORIZATION_FAILED) continue;
             String why = "this user may not describe topic " + each.name();
             if (options.topics().matcher(each.name()).matches()) {
@@ -248,15 +249,16 @@ public final class Backup {
                 .sorted(Comparator.comparing(MetadataResponse.Topic::name)).toList();
         var sources = new ArrayList<Source>();
         if (chosen.isEmpty()) return sources;
-        var configs = admin.configs(Admin.TOPIC, chosen.stream().map(MetadataResponse.Topic::name).toList());
+        var configs = admin.configs().ofEach(AdminConfigs.TOPIC,
+                chosen.stream().map(MetadataResponse.Topic::name).toList(), null);
         for (MetadataResponse.Topic each : chosen) {
-            if (!configs.containsKey(each.name()) && admin.topic(each.name()) == null) {
+            if (!configs.containsKey(each.name()) && admin.topics().find(each.name()) == null) {
                 noteDeleted(each);
                 continue;
             }
             // The request for all topics leaves out those that are refused. The request for one throws the reason.
             var source = new Source(each, sources.size(),
-                    configs.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null)));
+                    configs.computeIfAbsent(each.name(), name -> admin.configs().of(AdminConfigs.TOPIC, name, null)));
             if (source.config(Restore.MARK).isEmpty()) {
                 sources.add(source);
                 continue;
@@ -278,7 +280,7 @@ public final class Backup {
             var sources = new ArrayList<>(round == 1 ? chosen : sources(before));
             sources.removeIf(Source::isSchemas);
             ClusterCut cut = cut(sources, partitions -> ClusterCut.take(admin, store + id, partitions, notes));
-            List<MetadataResponse.Topic> after = admin.topics();
+            List<MetadataResponse.Topic> after = admin.topics().list();
             boolean lacksPartitions = cut.standing() == CommitPause.Standing.SETTLED && hasGrown(before, after);
             overtaken.clear();
             copy(sources.stream().filter(Source::mayBeOvertaken).toList(), cut);
@@ -289,7 +291,7 @@ public final class Backup {
             }
             // The files that the next round replaces are deleted with the checkpoint.
             checkpoint.save();
-            before = admin.topics();
+            before = admin.topics().list();
         }
     }
 
@@ -305,7 +307,7 @@ public final class Backup {
     private void noteFlaws(ClusterCut cut, boolean lacksPartitions) {
         String split = "The backup may have only a part of some transactions, because ";
         boolean hasTransactions = cut.standing() != CommitPause.Standing.UNSUPPORTED
-                || admin.configured(Admin.TOPIC).contains(TRANSACTIONS);
+                || admin.configs().configured(AdminConfigs.TOPIC).contains(TRANSACTIONS);
         if (hasTransactions) cut.flaw().ifPresent(why -> flaws.add(split + why + "."));
         if (lacksPartitions) flaws.add(split + "partitions kept being created.");
         overtaken.stream().findFirst().ifPresent(first -> flaws.add("The backup may lack or repeat results of the"
@@ -316,7 +318,8 @@ public final class Backup {
     /// round number keeps its file names distinct.
     private List<Topic> copySchemas(ClusterCut others) {
         round++;
-        List<Source> schemas = sources(admin.topics().stream().filter(each -> each.name().equals(SCHEMAS)).toList());
+        List<Source> schemas = sources(admin.topics().list().stream().filter(each -> each.name().equals(SCHEMAS))
+                .toList());
         ClusterCut cut = cut(schemas, all -> ClusterCut.endingNow(admin, List.of(), all, others.standing()));
         copy(schemas, cut);
         return topics(schemas);
@@ -337,7 +340,7 @@ public final class Backup {
     }
 
     private Set<Uuid> liveTopicIds() {
-        return admin.topics().stream().map(MetadataResponse.Topic::topicId).collect(Collectors.toSet());
+        return admin.topics().list().stream().map(MetadataResponse.Topic::topicId).collect(Collectors.toSet());
     }
 
     private boolean removeDeleted(List<Source> sources) {
@@ -363,7 +366,7 @@ public final class Backup {
         Map<TopicPartition, Source> owners = owners(sources);
         var busy = new ArrayList<TopicPartition>();
         for (List<TopicPartition> some : Portions.of(owners.keySet())) {
-            var quiet = QuietPartitions.read(admin.links(),
+            var quiet = QuietPartitions.read(admin,
                     Workers.map(admin, some, Workers.WAITING_THREADS, each -> need(owners.get(each), each, cut)));
             var isQuiet = some.stream().collect(Collectors.partitioningBy(quiet::has));
             copyEach(isQuiet.get(true), owners, cut, quiet);
@@ -383,7 +386,7 @@ public final class Backup {
     private Partition toBuildOn(Source source, TopicPartition name) {
         Uuid topicId = source.topic.topicId();
         return copies.get(new CopyKey(topicId, name.partition())) instanceof Partition soFar ? soFar
-                : earlier.toBuildOn(topicId.toString(), name, admin.links().wallMs(), source.compaction());
+                : earlier.toBuildOn(topicId.toString(), name, admin.wallMs(), source.compaction());
     }
 
     private void copyEach(List<TopicPartition> partitions, Map<TopicPartition, Source> owners, ClusterCut cut,

@@ -9,16 +9,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.backup.ClusterState.GroupOffsets;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.TopicRows;
-import moldau.client.net.Wait;
-import moldau.wire.Errors;
-import moldau.wire.message.ListOffsetsRequest;
-import moldau.wire.message.ListOffsetsResponse;
-import moldau.wire.message.Request;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// The offsets of groups and partitions at one moment, at which a backup ends.
 ///
@@ -39,7 +34,7 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
             List<GroupOffsets> groups, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
 
     /// @param backup see [CommitPause]
-    static ClusterCut take(Admin admin, String backup, Set<TopicPartition> partitions, Consumer<String> notes) {
+    static ClusterCut take(ClusterAdmin admin, String backup, Set<TopicPartition> partitions, Consumer<String> notes) {
         var groups = new GroupInventory(admin, notes);
         // Share groups can be read before the pause, because no transaction changes them.
         List<GroupOffsets> shares = groups.shares();
@@ -47,20 +42,20 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
         for (int pauseMs : PAUSES_MS) {
             // A trial read opens the connections and waits for missing leaders, so that neither lengthens the pause.
             endingNow(admin, groups.committed(), partitions, standing);
-            var leaders = LeaderSnapshot.ofCluster(admin.links());
-            try (var pause = new CommitPause(admin.links(), backup, pauseMs)) {
+            var leaders = LeaderSnapshot.ofCluster(admin);
+            try (var pause = new CommitPause(admin, backup, pauseMs)) {
                 standing = pause.begin();
                 if (standing == CommitPause.Standing.UNSUPPORTED) break;
                 if (standing.isConsistent()) {
-                    Reading read = read(leaders, groups, partitions);
-                    long wallMs = admin.links().wallMs();
+                    Reading read = read(admin, leaders, groups, partitions);
+                    long wallMs = admin.wallMs();
                     if (pause.end() == standing && read != null && groups.whyIncomplete(leaders) == null) {
                         return new ClusterCut(wallMs, sorted(shares, read.groups), read.starts, read.ends, standing);
                     }
                     standing = CommitPause.Standing.UNSETTLED;
                 }
             }
-            Wait.on(admin.links()).pause(pauseMs);
+            admin.waiting().pause(pauseMs);
         }
         List<GroupOffsets> all = sorted(shares, groups.committed());
         awaitTransactions(admin, partitions);
@@ -71,7 +66,8 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
     /// no leader and repeats nothing.
     ///
     /// @return null if something is missing. The next trial read waits for it, or throws the reason.
-    private static Reading read(LeaderSnapshot leaders, GroupInventory groups, Set<TopicPartition> partitions) {
+    private static Reading read(
+            ClusterAdmin admin, LeaderSnapshot leaders, GroupInventory groups, Set<TopicPartition> partitions) {
         List<GroupOffsets> committed;
         try {
             committed = groups.committedNow(leaders);
@@ -79,8 +75,9 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
             if (e instanceof Unreachable it && it.isInterruption()) throw e;
             return null;
         }
-        var askedStarts = leaders.ask(partitions, some -> listOffsets(some, Admin.EARLIEST));
-        var askedEnds = leaders.ask(partitions, some -> listOffsets(some, Admin.LATEST));
+        AdminOffsets lookups = admin.offsets().within(PAUSES_MS.getLast());
+        var askedStarts = leaders.ask(partitions, some -> lookups.atRequest(some, AdminOffsets.EARLIEST));
+        var askedEnds = leaders.ask(partitions, some -> lookups.atRequest(some, AdminOffsets.LATEST));
         Map<TopicPartition, Long> starts = offsets(leaders, askedStarts);
         Map<TopicPartition, Long> ends = offsets(leaders, askedEnds);
         if (!starts.keySet().equals(partitions) || !ends.keySet().equals(partitions)) return null;
@@ -89,21 +86,10 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
         return new Reading(committed, starts, ends);
     }
 
-    private static Request listOffsets(List<TopicPartition> partitions, long timestamp) {
-        return ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTimeoutMs(PAUSES_MS.getLast())
-                .withTopics(TopicRows.of(partitions,
-                        each -> new ListOffsetsRequest.Partition(each.partition(), -1, timestamp),
-                        ListOffsetsRequest.Topic::new));
-    }
-
-    private static Map<TopicPartition, Long> offsets(LeaderSnapshot leaders, List<LeaderSnapshot.Asked> asked) {
+    private static Map<TopicPartition, Long> offsets(
+            LeaderSnapshot leaders, List<LeaderSnapshot.Asked<Map<TopicPartition, Long>>> asked) {
         var found = new TreeMap<TopicPartition, Long>();
-        leaders.await(asked, (_, answer) -> {
-            for (var topic : ((ListOffsetsResponse) answer).topics()) {
-                topic.partitions().stream().filter(row -> row.errorCode() == Errors.NONE).forEach(
-                        row -> found.put(new TopicPartition(topic.name(), row.partitionIndex()), row.offset()));
-            }
-        });
+        leaders.await(asked, (_, offsets) -> found.putAll(offsets));
         return found;
     }
 
@@ -113,21 +99,21 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
 
     /// Reads the offsets of the partitions, after those of the groups.
     static ClusterCut endingNow(
-            Admin admin, List<GroupOffsets> groups, Set<TopicPartition> partitions, CommitPause.Standing standing) {
-        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-        return new ClusterCut(admin.links().wallMs(), groups, starts, ends, standing);
+            ClusterAdmin admin, List<GroupOffsets> groups, Set<TopicPartition> partitions,
+            CommitPause.Standing standing) {
+        Map<TopicPartition, Long> starts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
+        Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
+        return new ClusterCut(admin.wallMs(), groups, starts, ends, standing);
     }
 
     /// Waits a limited time for the open transactions to end. If commits cannot be paused, the backup then at least has
     /// the output of all records that groups have committed.
-    private static void awaitTransactions(Admin admin, Set<TopicPartition> partitions) {
-        Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets(partitions, Admin.LATEST));
-        Wait.on(admin.links()).upTo(TRANSACTIONS_WAIT_MS).until(() -> {
-            var wanted = new TreeMap<TopicPartition, Long>();
-            open.keySet().forEach(each -> wanted.put(each, Admin.LATEST));
-            admin.offsets(wanted, READ_COMMITTED).forEach((partition, stable) -> {
-                if (stable.offset() >= open.get(partition)) open.remove(partition);
+    private static void awaitTransactions(ClusterAdmin admin, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets().at(partitions, AdminOffsets.LATEST));
+        admin.waiting().upTo(TRANSACTIONS_WAIT_MS).until(() -> {
+            admin.offsets().at(List.copyOf(open.keySet()), AdminOffsets.LATEST, READ_COMMITTED)
+                    .forEach((at, stable) -> {
+                if (stable >= open.get(at)) open.remove(at);
             });
             return open.isEmpty();
         });

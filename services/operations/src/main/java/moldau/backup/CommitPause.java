@@ -5,18 +5,17 @@ import java.util.Collection;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
-import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
 /// One attempt to have all transaction coordinators hold back commits. Closing it lets them go on.
 final class CommitPause implements AutoCloseable {
     private static final long LOOK_MS = 5;
 
-    private final Links links;
+    private final ClusterAdmin admin;
     private final Collection<Endpoint> brokers;
     private final int durationMs;
     private final Uuid id;
@@ -39,16 +38,16 @@ final class CommitPause implements AutoCloseable {
 
     /// @param backup tells this pause from that of another backup at the same moment
     /// @param durationMs after this time the brokers go on by themselves
-    CommitPause(Links links, String backup, int durationMs) {
-        this.links = links;
-        this.brokers = links.brokers();
+    CommitPause(ClusterAdmin admin, String backup, int durationMs) {
+        this.admin = admin;
+        this.brokers = admin.nodes().addresses().values();
         this.durationMs = durationMs;
-        this.id = new Uuid(backup.hashCode(), links.wallMs());
+        this.id = new Uuid(backup.hashCode(), admin.wallMs());
     }
 
     /// Waits for the commits that are under way, for at most half of the pause.
     Standing begin() {
-        Wait wait = Wait.on(links).upTo(durationMs / 2).every(LOOK_MS);
+        Wait wait = admin.waiting().upTo(durationMs / 2).every(LOOK_MS);
         while (true) {
             Standing standing = ask(durationMs);
             if (standing != Standing.UNSETTLED || !wait.again()) return standing;
@@ -62,12 +61,12 @@ final class CommitPause implements AutoCloseable {
     }
 
     private Standing ask(int forMs) {
-        var request = WriteTxnMarkersRequest.DEFAULT.withPause(new WriteTxnMarkersRequest.Pause(id, forMs));
+        var request = admin.backups().pauseCommits(id, forMs).within(durationMs);
         var answers = new ArrayList<WriteTxnMarkersResponse.Paused>();
         int unable = 0;
-        for (var each : brokers.stream().map(at -> links.ask(at, request, Short.MAX_VALUE, durationMs)).toList()) {
+        for (var each : brokers.stream().map(request::sendTo).toList()) {
             try {
-                var paused = ((WriteTxnMarkersResponse) links.await(each)).paused();
+                var paused = admin.await(each);
                 if (paused == null || paused.errorCode() != Errors.NONE) unable++;
                 else answers.add(paused);
             } catch (Refused _) {

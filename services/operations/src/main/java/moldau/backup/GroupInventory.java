@@ -5,7 +5,6 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,35 +16,27 @@ import java.util.function.Function;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkOffsets;
-import moldau.client.engine.admin.BulkShareOffsets;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
-import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
-import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
-import moldau.wire.message.Response;
 
 /// Reads how far a cluster's groups are: their committed offsets, and the state of share groups.
 final class GroupInventory {
     private static final String OFFSETS = "__consumer_offsets";
 
-    private final Admin admin;
-    private final Links links;
+    private final ClusterAdmin admin;
     private final Consumer<String> notes;
     /// The groups that each broker listed last time, without share groups.
     private final Map<Endpoint, List<String>> known = new HashMap<>();
 
-    GroupInventory(Admin admin, Consumer<String> notes) {
+    GroupInventory(ClusterAdmin admin, Consumer<String> notes) {
         this.admin = admin;
-        this.links = admin.links();
         this.notes = notes;
     }
 
@@ -58,11 +49,11 @@ final class GroupInventory {
     /// known groups are fetched in the same round trip as the list that may show new ones. The result is complete only
     /// if [#whyIncomplete(LeaderSnapshot)] finds no reason afterwards.
     List<GroupOffsets> committedNow(LeaderSnapshot cluster) {
-        var fetches = new ArrayList<CompletableFuture<Response>>();
+        var fetches = new ArrayList<CompletableFuture<List<OffsetFetchResponse.Group>>>();
         var early = new HashMap<>(known);
         known.clear();
         for (Endpoint each : cluster.brokers()) fetches.addAll(fetch(each, early.getOrDefault(each, List.of())));
-        list(cluster.brokers()).forEach((broker, listed) -> {
+        admin.groups().listAt(cluster.brokers(), List.of(), List.of()).forEach((broker, listed) -> {
             List<String> names = listed.stream().filter(it -> !isShare(it)).map(it -> it.groupId()).toList();
             Set<String> asked = Set.copyOf(early.getOrDefault(broker, List.of()));
             fetches.addAll(fetch(broker, names.stream().filter(each -> !asked.contains(each)).toList()));
@@ -70,7 +61,7 @@ final class GroupInventory {
         });
         var groups = new TreeMap<String, GroupOffsets>();
         for (var answer : fetches) {
-            for (OffsetFetchResponse.Group each : ((OffsetFetchResponse) links.await(answer)).groups()) {
+            for (OffsetFetchResponse.Group each : admin.await(answer)) {
                 // The group was deleted after it was listed.
                 if (each.errorCode() == Errors.GROUP_ID_NOT_FOUND) continue;
                 Refused.check(each.errorCode(), "group " + each.groupId(), null);
@@ -80,22 +71,9 @@ final class GroupInventory {
         return groups.values().stream().filter(each -> !each.offsets().isEmpty()).toList();
     }
 
-    private List<CompletableFuture<Response>> fetch(Endpoint broker, List<String> groups) {
-        return Portions.of(groups).stream().map(some -> OffsetFetchRequest.DEFAULT.withGroups(some.stream()
-                        .map(each -> OffsetFetchRequest.Group.DEFAULT.withGroupId(each).withTopics(null)).toList()))
-                .map(request -> links.ask(broker, request, BulkOffsets.BY_NAME_MAX)).toList();
-    }
-
-    private Map<Endpoint, List<ListGroupsResponse.Group>> list(Collection<Endpoint> brokers) {
-        var asked = new LinkedHashMap<Endpoint, CompletableFuture<Response>>();
-        brokers.forEach(each -> asked.put(each, links.ask(each, ListGroupsRequest.DEFAULT)));
-        var listed = new LinkedHashMap<Endpoint, List<ListGroupsResponse.Group>>();
-        asked.forEach((broker, response) -> {
-            var answer = (ListGroupsResponse) links.await(response);
-            Refused.check(answer.errorCode(), "groups of " + broker, null);
-            listed.put(broker, answer.groups());
-        });
-        return listed;
+    private List<CompletableFuture<List<OffsetFetchResponse.Group>>> fetch(Endpoint broker, List<String> groups) {
+        return Portions.of(groups).stream().map(some -> admin.groupOffsets().fetchRequest(some).sendTo(broker))
+                .toList();
     }
 
     private static GroupOffsets group(OffsetFetchResponse.Group fetched) {
@@ -116,8 +94,8 @@ final class GroupInventory {
     List<GroupOffsets> shares() {
         List<String> names = listGroups().stream().filter(GroupInventory::isShare).map(it -> it.groupId()).toList();
         if (names.isEmpty()) return List.of();
-        var states = new BulkShareOffsets(links).states(names).await();
-        var cluster = LeaderSnapshot.ofCluster(links);
+        var states = admin.shareOffsets().states(names).await();
+        var cluster = LeaderSnapshot.ofCluster(admin);
         return names.stream().map(each -> share(each, states.get(each), cluster))
                 .filter(each -> !each.offsets().isEmpty()).toList();
     }
@@ -144,11 +122,11 @@ final class GroupInventory {
     /// A backup without the groups of one coordinator would look complete, so it waits for all of them. No broker
     /// lists the groups of a partition that has no leader, or whose leader changes between two answers.
     private <G> List<G> fromAllCoordinators(Function<LeaderSnapshot, List<G>> read) {
-        Wait wait = Wait.on(links).upTo(links.timeoutMs());
+        Wait wait = admin.waiting().upTo(admin.timeoutMs());
         while (true) {
             RuntimeException failure;
             try {
-                var before = LeaderSnapshot.ofCluster(links);
+                var before = LeaderSnapshot.ofCluster(admin);
                 List<G> groups = read.apply(before);
                 String doubt = whyIncomplete(before);
                 if (before.partitions(OFFSETS).isEmpty() && !groups.isEmpty()) {
@@ -168,7 +146,7 @@ final class GroupInventory {
 
     /// Lists the groups of the running coordinators, and retries while one is still loading.
     List<ListGroupsResponse.Group> listLoadedGroups() {
-        return Wait.on(links).upTo(links.timeoutMs()).retry(() -> admin.groups().list(List.of(), List.of()),
+        return admin.waiting().upTo(admin.timeoutMs()).retry(() -> admin.groups().list(List.of(), List.of()),
                 e -> e instanceof Refused it && it.code() == Errors.COORDINATOR_LOAD_IN_PROGRESS);
     }
 
@@ -185,7 +163,7 @@ final class GroupInventory {
     /// @param before was taken before the groups were read
     /// @return null if no coordinator can have been missed
     String whyIncomplete(LeaderSnapshot before) {
-        return whyIncomplete(coordinators(before), coordinators(LeaderSnapshot.ofCluster(links)));
+        return whyIncomplete(coordinators(before), coordinators(LeaderSnapshot.ofCluster(admin)));
     }
 
     /// @return null if every partition of the offsets topic had the same leader before and after groups were listed

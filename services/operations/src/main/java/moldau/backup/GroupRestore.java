@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.wire.message.ListGroupsResponse;
 
 /// The offsets of a backup's groups in the topics of one restore, under the names that the topics get.
@@ -22,7 +22,7 @@ record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
     private static final Set<String> WITHOUT_MEMBERS = Set.of("Empty", "Dead");
 
     /// @param names the restored name of each topic, by its name in the backup
-    static GroupRestore of(Admin admin, List<GroupOffsets> groups, Map<String, String> names) {
+    static GroupRestore of(ClusterAdmin admin, List<GroupOffsets> groups, Map<String, String> names) {
         List<GroupOffsets> renamed = groups.stream().map(group -> new GroupOffsets(group.group(), group.isShare(),
                 group.offsets().stream().filter(it -> names.containsKey(it.topic()))
                         .map(it -> it.in(names.get(it.topic())))
@@ -56,11 +56,11 @@ record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
 
     /// Returns the settings of the idle groups that the cluster lacks, for a restore that leaves its other state alone.
     /// Without its settings, a queue would hand out delayed jobs at once. A group that has settings keeps them.
-    StateChanges missingSettings(Admin admin, ClusterState backup, Consumer<String> notes) {
+    StateChanges missingSettings(ClusterAdmin admin, ClusterState backup, Consumer<String> notes) {
         ClusterState wanted = backup.settingsOf(idle.stream().map(GroupOffsets::group).collect(Collectors.toSet()));
         var missing = new HashSet<String>();
         List<String> names = wanted.settings().stream().map(ClusterState.Settings::group).toList();
-        var described = new BulkConfigs(admin.links()).describe(Admin.GROUP, names, null).await();
+        var described = admin.configs().describe(AdminConfigs.GROUP, names, null).await();
         for (ClusterState.Settings each : wanted.settings()) {
             try {
                 var here = Inventory.own(described.get(each.group()), Inventory.OF_GROUP);

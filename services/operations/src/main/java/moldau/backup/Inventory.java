@@ -14,19 +14,16 @@ import moldau.backup.ClusterState.Acl;
 import moldau.backup.ClusterState.Quota;
 import moldau.backup.ClusterState.Settings;
 import moldau.backup.ClusterState.User;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AclRow;
+import moldau.client.engine.admin.AdminAcls;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.StateKind;
-import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
-import moldau.wire.message.DescribeClientQuotasRequest;
-import moldau.wire.message.DescribeClientQuotasResponse;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -45,14 +42,12 @@ public final class Inventory {
             Pattern.compile("moldau\\.mirror.*|moldau\\.leader\\.epoch\\.min|.*\\.throttled\\.(replicas|rate)"
                     + "|moldau\\.balance\\.((drained|removed)\\.brokers|history)");
 
-    private final Admin admin;
-    private final Links links;
+    private final ClusterAdmin admin;
     private final Consumer<String> notes;
 
     /// @param notes gets a sentence for each thing that could not be read
-    public Inventory(Admin admin, Consumer<String> notes) {
+    public Inventory(ClusterAdmin admin, Consumer<String> notes) {
         this.admin = admin;
-        this.links = admin.links();
         this.notes = notes;
     }
 
@@ -136,32 +131,27 @@ public final class Inventory {
     }
 
     private Settings brokerDefaults() {
-        return new Settings(null, own(admin.configs(Admin.BROKER, "", null), OF_ALL_BROKERS));
+        return new Settings(null, own(admin.configs().of(AdminConfigs.BROKER, "", null), OF_ALL_BROKERS));
     }
 
     private List<Settings> groupSettings() {
-        var described = new BulkConfigs(links).describe(Admin.GROUP, admin.configured(Admin.GROUP), null).await();
+        var described = admin.configs().describe(AdminConfigs.GROUP, admin.configs().configured(AdminConfigs.GROUP),
+                null).await();
         return described.all().entrySet().stream()
                 .map(each -> new Settings(each.getKey(), own(each.getValue(), OF_GROUP))).toList();
     }
 
     List<Acl> acls() {
-        var answer = links.askAny(
-                new DescribeAclsRequest(ANY, null, ANY, null, null, ANY, ANY), DescribeAclsResponse.class);
+        DescribeAclsResponse answer = admin.acls().describeRequest(AclRow.ANY).await();
         if (answer.errorCode() == Errors.SECURITY_DISABLED) return List.of();
-        Refused.check(answer.errorCode(), "the ACLs", answer.errorMessage());
-        return answer.resources().stream().flatMap(on -> on.acls().stream().map(it -> new Acl(on.resourceType(),
-                on.resourceName(), on.patternType(), it.principal(), it.host(), it.operation(), it.permissionType())))
-                .toList();
+        return AdminAcls.listed(answer).stream().map(it -> new Acl(it.resourceType(), it.resourceName(),
+                it.patternType(), it.principal(), it.host(), it.operation(), it.permissionType())).toList();
     }
 
     private List<User> users() {
-        var answer = links.askAny(DescribeUserScramCredentialsRequest.DEFAULT.withIncludeKeys(true),
-                DescribeUserScramCredentialsResponse.class);
-        Refused.check(answer.errorCode(), "the credentials of users", answer.errorMessage());
         Base64.Encoder base64 = Base64.getEncoder();
         var users = new ArrayList<User>();
-        for (DescribeUserScramCredentialsResponse.User user : answer.results()) {
+        for (DescribeUserScramCredentialsResponse.User user : admin.users().withKeys()) {
             for (DescribeUserScramCredentialsResponse.Credential it : user.credentialInfos()) {
                 if (it.storedKey().length == 0) {
                     notes.accept("User " + user.user() + " is left out, because the broker does not return its keys.");
@@ -175,15 +165,7 @@ public final class Inventory {
     }
 
     private List<Quota> quotas() {
-        var answer = links.askAny(DescribeClientQuotasRequest.DEFAULT, DescribeClientQuotasResponse.class);
-        Refused.check(answer.errorCode(), "the quotas", answer.errorMessage());
-        var quotas = new ArrayList<Quota>();
-        for (DescribeClientQuotasResponse.Entry each : answer.entries()) {
-            var quota = new Quota(new TreeMap<>(), new TreeMap<>());
-            each.entity().forEach(it -> quota.entity().put(it.entityType(), it.entityName()));
-            each.values().forEach(it -> quota.limits().put(it.key(), it.value()));
-            quotas.add(quota);
-        }
-        return quotas;
+        return admin.quotas().all().entrySet().stream()
+                .map(each -> new Quota(new TreeMap<>(each.getKey()), new TreeMap<>(each.getValue()))).toList();
     }
 }

@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
 
 /// Decides whether a backup without a key may be written.
 ///
@@ -22,11 +22,11 @@ final class KeyRequirement {
     private static final String REMEDY = NAME_KEY
             + ", or accept this with --allow-unencrypted or moldau.backup.allow.unencrypted=true";
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final BackupStore store;
     private final Consumer<String> notes;
 
-    KeyRequirement(Admin admin, BackupStore store, Consumer<String> notes) {
+    KeyRequirement(ClusterAdmin admin, BackupStore store, Consumer<String> notes) {
         this.admin = admin;
         this.store = store;
         this.notes = notes;
@@ -34,8 +34,8 @@ final class KeyRequirement {
 
     /// Fails an unencrypted backup if any broker requires encryption. No option of the command overrides this.
     void checkNotDemanded() {
-        List<Integer> brokers = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
-        var described = new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, List.of(REQUIRED)).await();
+        List<Integer> brokers = admin.nodes().describe().brokers().stream().map(each -> each.brokerId()).toList();
+        var described = admin.configs().describe(AdminConfigs.BROKER, brokers, List.of(REQUIRED)).await();
         int silent = 0;
         for (int each : brokers) {
             try {
@@ -75,12 +75,12 @@ final class KeyRequirement {
 
     /// A broker that has the setting and hides its value counts as one that encrypts.
     private boolean mayEncryptTier(Collection<Integer> brokers) {
-        var configs = new BulkConfigs(admin.links());
+        var configs = admin.configs();
         var byPrefix = new HashMap<String, List<Integer>>();
-        configs.describe(Admin.BROKER, brokers, List.of(TIER_PREFIX)).await().all().forEach((broker, found) ->
+        configs.describe(AdminConfigs.BROKER, brokers, List.of(TIER_PREFIX)).await().all().forEach((broker, found) ->
                 found.forEach(it -> byPrefix.computeIfAbsent(it.value(), _ -> new ArrayList<>()).add(broker)));
         return byPrefix.entrySet().stream()
-                .map(each -> configs.describe(Admin.BROKER, each.getValue(), List.of(each.getKey() + ENCRYPTS)))
+                .map(each -> configs.describe(AdminConfigs.BROKER, each.getValue(), List.of(each.getKey() + ENCRYPTS)))
                 .flatMap(call -> call.await().all().values().stream()).flatMap(List::stream)
                 .anyMatch(each -> each.value() == null || Boolean.parseBoolean(each.value().strip()));
     }

@@ -13,26 +13,25 @@ import java.util.stream.Collectors;
 import moldau.base.Endpoint;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AdminRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Uuid;
 import moldau.wire.message.MetadataResponse;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
 
 /// The leaders of partitions at one moment. It asks all of them at once, without another look at the metadata.
 final class LeaderSnapshot {
-    private final Links links;
+    private final ClusterAdmin admin;
     private final Map<Integer, Endpoint> brokers = new TreeMap<>();
     private final Map<String, MetadataResponse.Topic> topics = new HashMap<>();
     private final Map<TopicPartition, Integer> leaders = new HashMap<>();
 
     /// A request that is under way.
-    record Asked(List<TopicPartition> partitions, CompletableFuture<Response> answer) {}
+    record Asked<V>(List<TopicPartition> partitions, CompletableFuture<V> answer) {}
 
     /// @param names null for all topics
-    private LeaderSnapshot(Links links, List<String> names) {
-        this.links = links;
-        MetadataResponse metadata = links.metadata(names, false);
+    private LeaderSnapshot(ClusterAdmin admin, List<String> names) {
+        this.admin = admin;
+        MetadataResponse metadata = admin.topics().withBrokers(names);
         metadata.brokers().forEach(each -> brokers.put(each.nodeId(), new Endpoint(each.host(), each.port())));
         for (MetadataResponse.Topic topic : metadata.topics()) {
             topics.put(topic.name(), topic);
@@ -43,12 +42,12 @@ final class LeaderSnapshot {
         }
     }
 
-    static LeaderSnapshot ofCluster(Links links) {
-        return new LeaderSnapshot(links, null);
+    static LeaderSnapshot ofCluster(ClusterAdmin admin) {
+        return new LeaderSnapshot(admin, null);
     }
 
-    static LeaderSnapshot of(Links links, Collection<TopicPartition> partitions) {
-        return new LeaderSnapshot(links, partitions.stream().map(TopicPartition::topic).distinct().toList());
+    static LeaderSnapshot of(ClusterAdmin admin, Collection<TopicPartition> partitions) {
+        return new LeaderSnapshot(admin, partitions.stream().map(TopicPartition::topic).distinct().toList());
     }
 
     Collection<Endpoint> brokers() {
@@ -65,19 +64,20 @@ final class LeaderSnapshot {
     }
 
     /// Sends one request to each leader, and leaves out the partitions that have none.
-    List<Asked> ask(Collection<TopicPartition> partitions, Function<List<TopicPartition>, Request> request) {
-        var asked = new ArrayList<Asked>();
+    <V> List<Asked<V>> ask(
+            Collection<TopicPartition> partitions, Function<List<TopicPartition>, AdminRequest<V>> request) {
+        var asked = new ArrayList<Asked<V>>();
         partitions.stream().filter(leaders::containsKey)
                 .collect(Collectors.groupingBy(leaders::get, TreeMap::new, Collectors.toList()))
-                .forEach((id, its) -> asked.add(new Asked(its, links.ask(brokers.get(id), request.apply(its)))));
+                .forEach((id, its) -> asked.add(new Asked<>(its, request.apply(its).sendTo(brokers.get(id)))));
         return asked;
     }
 
     /// Waits for the answers, and passes over a leader that gives none. The caller asks again for what it lacks.
-    void await(List<Asked> asked, BiConsumer<List<TopicPartition>, Response> to) {
-        for (Asked each : asked) {
+    <V> void await(List<Asked<V>> asked, BiConsumer<List<TopicPartition>, V> to) {
+        for (Asked<V> each : asked) {
             try {
-                to.accept(each.partitions, links.await(each.answer));
+                to.accept(each.partitions, admin.await(each.answer));
             } catch (Unreachable e) {
                 if (e.isInterruption()) throw e;
             }

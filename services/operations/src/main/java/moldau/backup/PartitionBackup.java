@@ -7,19 +7,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.PartitionLeader;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.stored.PartitionLeader;
+import moldau.client.engine.stored.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.inventory.MissedDeletions;
-import moldau.wire.message.OffsetForLeaderEpochRequest;
-import moldau.wire.message.OffsetForLeaderEpochResponse;
 
 /// Copies the batches of one partition that the last backup does not have. Records in remote storage come the
 /// same way as local ones.
@@ -32,7 +31,7 @@ final class PartitionBackup {
     private static final int FRESH_STARTS_MAX = 3;
 
     private final BackupStore store;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final StoredBatches log;
     private final PartitionLeader leader;
     private final TopicPartition name;
@@ -58,7 +57,7 @@ final class PartitionBackup {
 
     /// @param backupMs when the backup began
     /// @param progress gets the copy so far whenever a file is full
-    PartitionBackup(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Consumer<String> notes,
+    PartitionBackup(BackupStore store, ClusterAdmin admin, TopicPartition name, Uuid topicId, Consumer<String> notes,
             long backupMs, Consumer<Partition> progress) {
         this.backupMs = backupMs;
         this.store = store;
@@ -83,7 +82,7 @@ final class PartitionBackup {
         start = first;
         position = first;
         lastEpoch = -1;
-        beganMs = admin.links().wallMs();
+        beganMs = admin.wallMs();
         continued = before != null && continues(before, end) && !wouldCarryDeleted(before) ? before : null;
         if (continued != null) {
             before.files().stream().filter(each -> each.end() > first).forEach(files::add);
@@ -148,15 +147,7 @@ final class PartitionBackup {
     private long endOf(int epoch) {
         assert epoch >= 0 : name + " has no epoch to ask for";
         if (quiet.endOf(name, epoch) instanceof Long end) return end;
-        var request = OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(List.of(
-                new OffsetForLeaderEpochRequest.Topic(name.topic(),
-                        List.of(new OffsetForLeaderEpochRequest.Partition(name.partition(), -1, epoch)))));
-        return leader.ask(at -> {
-            var response = (OffsetForLeaderEpochResponse) admin.links().await(admin.links().ask(at, request));
-            var answer = response.topics().getFirst().partitions().getFirst();
-            Refused.check(answer.errorCode(), "partition " + name, null);
-            return answer.endOffset();
-        });
+        return leader.ask(admin.offsets().epochEndRequest(name, epoch, -1)::awaitFrom);
     }
 
     /// @return false if the file is damaged
@@ -212,7 +203,7 @@ final class PartitionBackup {
 
     /// Skips to the log start offset, after retention has deleted records that were not copied yet.
     private void skipDeleted() {
-        long first = admin.offsets(List.of(name), Admin.EARLIEST).get(name);
+        long first = admin.offsets().at(List.of(name), AdminOffsets.EARLIEST).get(name);
         if (first <= position) {
             throw BackupFailure.refused(name + " was truncated during the backup. Run the backup again");
         }

@@ -10,11 +10,10 @@ import java.util.function.LongConsumer;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.base.fault.Malformed;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.Links;
-import moldau.client.net.PartitionLeader;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.stored.PartitionLeader;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
@@ -37,7 +36,7 @@ final class PartitionRestore {
     private static final long PRODUCER_ID_SHIFT = 1L << 48;
 
     private final BackupStore store;
-    private final Links links;
+    private final ClusterAdmin admin;
     private final PartitionLeader leader;
     private final TopicPartition name;
     private final Uuid topicId;
@@ -71,10 +70,10 @@ final class PartitionRestore {
             TimedRecords timed) {}
 
     /// @param earlierEnd below this offset, no timestamp ends the partition
-    PartitionRestore(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Partition partition,
+    PartitionRestore(BackupStore store, ClusterAdmin admin, TopicPartition name, Uuid topicId, Partition partition,
             long untilMs, long earlierEnd) {
         this.store = store;
-        this.links = admin.links();
+        this.admin = admin;
         this.leader = new PartitionLeader(admin, name, topicId);
         this.name = name;
         this.topicId = topicId;
@@ -257,13 +256,11 @@ final class PartitionRestore {
     }
 
     WriteTxnMarkersResponse.Restored ask(WriteTxnMarkersRequest.Restore restore) {
-        var request = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(restore));
+        var request = admin.backups().restore(List.of(restore));
         return leader.ask(at -> {
-            var response = (WriteTxnMarkersResponse) links.await(links.ask(at, request));
-            if (response.restored().isEmpty()) {
-                throw BackupFailure.refused("the leader of " + name + " cannot restore records");
-            }
-            WriteTxnMarkersResponse.Restored answer = response.restored().getFirst();
+            List<WriteTxnMarkersResponse.Restored> answers = request.awaitFrom(at);
+            if (answers.isEmpty()) throw BackupFailure.refused("the leader of " + name + " cannot restore records");
+            WriteTxnMarkersResponse.Restored answer = answers.getFirst();
             Refused.check(answer.errorCode(), "partition " + name, answer.errorMessage());
             return answer;
         });

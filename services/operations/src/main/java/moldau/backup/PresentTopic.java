@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.inventory.CarriedSettings;
@@ -25,22 +24,22 @@ record PresentTopic(Uuid id, List<TopicPartition> partitions, String mirror, Str
     /// Returns those of the topics that exist.
     ///
     /// @throws Refused if the settings of a topic cannot be read
-    static Map<String, PresentTopic> find(Admin admin, Collection<String> names) {
+    static Map<String, PresentTopic> find(ClusterAdmin admin, Collection<String> names) {
         return find(admin, names, true);
     }
 
     /// As [#find], but a topic whose settings the user may not read has no mirror and no mark.
-    static Map<String, PresentTopic> findAsPermitted(Admin admin, Collection<String> names) {
+    static Map<String, PresentTopic> findAsPermitted(ClusterAdmin admin, Collection<String> names) {
         return find(admin, names, false);
     }
 
-    private static Map<String, PresentTopic> find(Admin admin, Collection<String> names, boolean needsSettings) {
-        Map<String, MetadataResponse.Topic> topics = new BulkTopics(admin.links()).metadata(names).map((name, it) -> {
+    private static Map<String, PresentTopic> find(ClusterAdmin admin, Collection<String> names, boolean needsSettings) {
+        Map<String, MetadataResponse.Topic> topics = admin.topics().metadata(names).map((name, it) -> {
             Refused.check(it.errorCode(), "topic " + name, null);
             return it;
         }).await().allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-        var described = new BulkConfigs(admin.links())
-                .describe(Admin.TOPIC, topics.keySet(), List.of(TopicMirror.NAME, Restore.MARK)).await();
+        var described = admin.configs()
+                .describe(AdminConfigs.TOPIC, topics.keySet(), List.of(TopicMirror.NAME, Restore.MARK)).await();
         var configs = needsSettings ? described.all() : described.accepted();
         var found = new TreeMap<String, PresentTopic>();
         topics.forEach((name, topic) -> {

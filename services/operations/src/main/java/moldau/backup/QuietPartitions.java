@@ -7,15 +7,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.TopicRows;
-import moldau.client.net.Links;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.stored.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
-import moldau.wire.message.OffsetForLeaderEpochRequest;
-import moldau.wire.message.OffsetForLeaderEpochResponse;
 import moldau.wire.message.Request;
 
 /// What leaders say about many partitions that have few new records or none, in one round trip. Most partitions of a
@@ -38,16 +37,20 @@ final class QuietPartitions {
     private QuietPartitions() {}
 
     /// Errors are passed over, because each partition can still ask for itself.
-    static QuietPartitions read(Links links, List<Need> all) {
+    static QuietPartitions read(ClusterAdmin admin, List<Need> all) {
         var quiet = new QuietPartitions();
-        var leaders = LeaderSnapshot.of(links, all.stream().map(Need::name).toList());
+        var leaders = LeaderSnapshot.of(admin, all.stream().map(Need::name).toList());
         all.stream().filter(it -> it.end - it.from <= NEW_OFFSETS_MAX && leaders.has(it.name.topic(), it.topicId))
                 .forEach(each -> quiet.needs.put(each.name, each));
         List<TopicPartition> grown = quiet.names(each -> each.from < each.end);
-        var fetches = leaders.ask(grown, some -> quiet.fetch(some, FETCH_BYTES / grown.size() * some.size()));
-        var epochs = leaders.ask(quiet.names(each -> each.lastEpoch >= 0), quiet::epochs);
-        leaders.await(fetches, (some, answer) -> quiet.take(some, (FetchResponse) answer));
-        leaders.await(epochs, (_, answer) -> quiet.take((OffsetForLeaderEpochResponse) answer));
+        var fetches = leaders.ask(grown, some -> AdminRequest.of(
+                admin.links(), quiet.fetch(some, FETCH_BYTES / grown.size() * some.size()), FetchResponse.class));
+        var epochs = leaders.ask(quiet.names(each -> each.lastEpoch >= 0),
+                some -> admin.offsets().epochEndsRequest(some, each -> quiet.needs.get(each).lastEpoch));
+        leaders.await(fetches, quiet::take);
+        leaders.await(epochs, (_, rows) -> rows.forEach((name, row) -> {
+            if (row.errorCode() == Errors.NONE) quiet.epochEnds.put(name, row.endOffset());
+        }));
         return quiet;
     }
 
@@ -83,12 +86,6 @@ final class QuietPartitions {
                         (topic, rows) -> new FetchRequest.Topic(topic, ids.get(topic), rows)));
     }
 
-    private Request epochs(List<TopicPartition> partitions) {
-        return OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(TopicRows.of(partitions,
-                each -> new OffsetForLeaderEpochRequest.Partition(each.partition(), -1, needs.get(each).lastEpoch),
-                OffsetForLeaderEpochRequest.Topic::new));
-    }
-
     private void take(List<TopicPartition> asked, FetchResponse answer) {
         var names = new HashMap<Uuid, String>();
         asked.forEach(each -> names.put(needs.get(each).topicId, each.topic()));
@@ -99,13 +96,6 @@ final class QuietPartitions {
                 var batches = new StoredBatches.Fetched(row.records(), row.highWatermark(), row.logState());
                 if (batches.reaches(needs.get(name).end - 1)) fetched.put(name, batches);
             }
-        }
-    }
-
-    private void take(OffsetForLeaderEpochResponse answer) {
-        for (var topic : answer.topics()) {
-            topic.partitions().stream().filter(row -> row.errorCode() == Errors.NONE).forEach(
-                    row -> epochEnds.put(new TopicPartition(topic.topic(), row.partition()), row.endOffset()));
         }
     }
 }

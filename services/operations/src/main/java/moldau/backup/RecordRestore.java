@@ -12,15 +12,13 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.PartitionLeader;
-import moldau.client.net.Wait;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.stored.PartitionLeader;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.WriteTxnMarkersRequest;
-import moldau.wire.message.WriteTxnMarkersResponse;
 import moldau.wire.message.WriteTxnMarkersResponse.Restored;
 
 /// Fills the partitions of one restore. Small ones share their requests, and large ones are sent a few at a time.
@@ -28,14 +26,14 @@ final class RecordRestore {
     /// How long shared requests wait for leaders that have not heard of their topics yet.
     private static final long ARRIVAL_MS = 5_000;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Function<Job, PartitionRestore> begin;
 
     /// @param source the partition's name in the backup
     /// @param isResumed whether an earlier attempt may have restored a part of it
     record Job(TopicPartition source, TopicPartition name, Uuid topicId, Partition partition, boolean isResumed) {}
 
-    RecordRestore(Admin admin, BackupStore store, RestorePlan plan) {
+    RecordRestore(ClusterAdmin admin, BackupStore store, RestorePlan plan) {
         this.admin = admin;
         this.begin = job -> new PartitionRestore(store, admin, job.name, job.topicId, job.partition, plan.untilMs(),
                 plan.earlierEnds().getOrDefault(job.source, 0L));
@@ -101,7 +99,7 @@ final class RecordRestore {
         var left = new TreeMap<TopicPartition, WriteTxnMarkersRequest.Restore>();
         for (int i = 0; i < jobs.size(); i++) left.put(jobs.get(i).name, rows.get(i));
         var done = new TreeMap<TopicPartition, Restored>();
-        Wait.on(admin.links()).upTo(ARRIVAL_MS).until(() -> {
+        admin.waiting().upTo(ARRIVAL_MS).until(() -> {
             Map<TopicPartition, Restored> answers = sendOnce(left);
             answers.forEach((name, answer) -> {
                 if (answer.errorCode() == Errors.NONE) done.put(name, answer);
@@ -115,13 +113,11 @@ final class RecordRestore {
     }
 
     private Map<TopicPartition, Restored> sendOnce(Map<TopicPartition, WriteTxnMarkersRequest.Restore> rows) {
-        var leaders = LeaderSnapshot.of(admin.links(), rows.keySet());
+        var leaders = LeaderSnapshot.of(admin, rows.keySet());
         var asked = leaders.ask(rows.keySet(),
-                some -> WriteTxnMarkersRequest.DEFAULT.withRestores(some.stream().map(rows::get).toList()));
+                some -> admin.backups().restore(some.stream().map(rows::get).toList()));
         var answers = new HashMap<TopicPartition, Restored>();
-        leaders.await(asked, (some, response) -> {
-            // The answers name no partition, and are in the order of the rows.
-            List<Restored> restored = ((WriteTxnMarkersResponse) response).restored();
+        leaders.await(asked, (some, restored) -> {
             if (restored.size() != some.size()) return;
             for (int i = 0; i < some.size(); i++) answers.put(some.get(i), restored.get(i));
         });

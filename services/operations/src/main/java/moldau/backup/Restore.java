@@ -17,10 +17,12 @@ import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
 import moldau.backup.RecordRestore.Job;
 import moldau.base.Printable;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
+import moldau.client.engine.stored.StoredBatches;
 import moldau.registry.store.ReservedIds;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
@@ -40,7 +42,7 @@ public final class Restore {
     /// been restored yet, so any record in such a topic comes from a producer.
     private static final String UNCHECKED = "unchecked:";
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final TopicOrders orders;
     private final RecordRestore records;
     private final BackupStore store;
@@ -71,14 +73,14 @@ public final class Restore {
 
     private enum Found { NOTHING, EMPTY_TOPIC, INTERRUPTED_RESTORE }
 
-    private record Target(Topic topic, Admin.NewTopic wanted, Found found) {}
+    private record Target(Topic topic, TopicSpec wanted, Found found) {}
 
     /// Finds out what has to be done, and changes nothing.
     ///
     /// @param notes gets a sentence for each thing that the operator should know
-    public Restore(Admin admin, BackupStore store, RestorePlan plan, Options options, Consumer<String> notes) {
+    public Restore(ClusterAdmin admin, BackupStore store, RestorePlan plan, Options options, Consumer<String> notes) {
         this.admin = admin;
-        this.orders = new TopicOrders(admin.links());
+        this.orders = new TopicOrders(admin);
         this.records = new RecordRestore(admin, store, plan);
         this.store = store;
         this.plan = plan;
@@ -118,11 +120,12 @@ public final class Restore {
 
     /// Whether this is the cluster that was backed up, or has topics besides those that the restore fills.
     private boolean isInUse() {
-        if (admin.describeCluster().clusterId().equals(plan.base().clusterId())) return true;
+        if (admin.nodes().describe().clusterId().equals(plan.base().clusterId())) return true;
         var expected = new HashSet<>(List.of(Backup.SCHEMAS, Backup.REMOTE_LOG_METADATA));
         targets.forEach(each -> expected.add(each.wanted.name()));
         return targets.size() < plan.topics().size()
-                || admin.topics().stream().anyMatch(each -> !each.isInternal() && !expected.contains(each.name()));
+                || admin.topics().list().stream()
+                .anyMatch(each -> !each.isInternal() && !expected.contains(each.name()));
     }
 
     /// Whether the cluster gets the backup's settings, users, quotas and ACLs.
@@ -159,8 +162,8 @@ public final class Restore {
     }
 
     private int checkBrokers() {
-        List<Integer> ids = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
-        var brokers = new BulkConfigs(admin.links()).describe(Admin.BROKER, ids, List.of(BACKUP_TO)).await().all();
+        List<Integer> ids = admin.nodes().describe().brokers().stream().map(each -> each.brokerId()).toList();
+        var brokers = admin.configs().describe(AdminConfigs.BROKER, ids, List.of(BACKUP_TO)).await().all();
         brokers.forEach((id, known) -> {
             if (!known.isEmpty()) return;
             throw BackupFailure.refused("broker " + id + " runs Apache Kafka or an older release of"
@@ -182,10 +185,10 @@ public final class Restore {
                 comparable.addAll(it.partitions());
             }
         }
-        Map<TopicPartition, Long> ends = admin.offsets(comparable, Admin.LATEST);
+        Map<TopicPartition, Long> ends = admin.offsets().at(comparable, AdminOffsets.LATEST);
         for (Topic each : plan.topics()) consider(each, present.get(nameOf(each)), ends, brokers);
         orders.create(newTopics(), true);
-        orders.alter(byName(existing(), Admin.NewTopic::configs), true);
+        orders.alter(byName(existing(), TopicSpec::configs), true);
     }
 
     /// @param present null if the cluster has no topic of that name
@@ -195,7 +198,7 @@ public final class Restore {
         configs.putAll(options.configs());
         configs.put(MARK, topic.id() + " of " + plan.source());
         int replicas = options.replicas() > 0 ? options.replicas() : Math.min(topic.replicas(), brokers);
-        var wanted = new Admin.NewTopic(name, topic.partitions().size(), (short) replicas, configs);
+        var wanted = new TopicSpec(name, topic.partitions().size(), (short) replicas, configs);
         String mirror = present == null ? null : present.mirror();
         if (mirror != null && !options.skipsExisting()) {
             throw BackupFailure.refused("topic " + name + " is copied by mirror " + Printable.escape(mirror)
@@ -235,7 +238,7 @@ public final class Restore {
     }
 
     /// @return null if another topic is in the way
-    private static Found find(Admin.NewTopic wanted, PresentTopic existing, Map<TopicPartition, Long> ends) {
+    private static Found find(TopicSpec wanted, PresentTopic existing, Map<TopicPartition, Long> ends) {
         if (existing == null) return Found.NOTHING;
         String mark = existing.mark();
         boolean isUnchecked = uncheckedMark(wanted).equals(mark);
@@ -251,11 +254,11 @@ public final class Restore {
         return existing.partitions().stream().allMatch(each -> ends.get(each) == 0) ? Found.EMPTY_TOPIC : null;
     }
 
-    private static String uncheckedMark(Admin.NewTopic wanted) {
+    private static String uncheckedMark(TopicSpec wanted) {
         return UNCHECKED + wanted.configs().get(MARK);
     }
 
-    private List<Admin.NewTopic> newTopics() {
+    private List<TopicSpec> newTopics() {
         return targets.stream().filter(each -> each.found == Found.NOTHING).map(Target::wanted).toList();
     }
 
@@ -264,7 +267,7 @@ public final class Restore {
     }
 
     private static Map<String, Map<String, String>> byName(
-            List<Target> some, Function<Admin.NewTopic, Map<String, String>> settings) {
+            List<Target> some, Function<TopicSpec, Map<String, String>> settings) {
         var all = new TreeMap<String, Map<String, String>>();
         some.forEach(each -> all.put(each.wanted.name(), settings.apply(each.wanted)));
         return all;
@@ -347,9 +350,9 @@ public final class Restore {
     /// registry can assign an id first.
     private void reserveSchemaIds(Job job, long end) {
         records.alone(job, partition -> {
-            long start = admin.offsets(List.of(job.name()), Admin.EARLIEST).get(job.name());
+            long start = admin.offsets().at(List.of(job.name()), AdminOffsets.EARLIEST).get(job.name());
             Batch reservation = new ReservedIds(job.topicId().toString()).afterRestore(
-                    new StoredBatches(admin, job.name(), job.topicId()).between(start, end), admin.links().wallMs());
+                    new StoredBatches(admin, job.name(), job.topicId()).between(start, end), admin.wallMs());
             partition.append(reservation);
             return null;
         });
@@ -372,7 +375,7 @@ public final class Restore {
         List<Target> empty = targets.stream().filter(each -> each.found == Found.EMPTY_TOPIC).toList();
         orders.alter(byName(empty, each -> Map.of(MARK, uncheckedMark(each))), false);
         var ids = new HashMap<String, Uuid>();
-        Map<String, Map<String, String>> wanted = byName(existing(), Admin.NewTopic::configs);
+        Map<String, Map<String, String>> wanted = byName(existing(), TopicSpec::configs);
         PresentTopic.find(admin, wanted.keySet()).forEach((name, topic) -> ids.put(name, topic.id()));
         for (String each : wanted.keySet()) if (!ids.containsKey(each)) throw RecordRestore.deleted(each);
         List<TopicPartition> used = records.withRecords(jobs(empty, ids));
@@ -445,7 +448,7 @@ public final class Restore {
     private void warnOfRetention(String topic, Map<String, String> configs, long oldestMs) {
         long retentionMs = Long.parseLong(configs.get("retention.ms").strip());
         boolean deletes = configs.get("cleanup.policy").contains("delete") && retentionMs >= 0;
-        if (!deletes || admin.links().wallMs() - oldestMs <= retentionMs) return;
+        if (!deletes || admin.wallMs() - oldestMs <= retentionMs) return;
         notes.accept("Topic " + topic + " has records that are older than its retention, and brokers will delete them."
                 + " To keep them, restore it with -c retention.ms=-1.");
     }

@@ -12,25 +12,26 @@ import moldau.backup.ClusterState.Acl;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
 import moldau.backup.Manifest.Topic;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// A restore of only the group offsets or only the ACLs of a backup. It reads no file of records, and creating it
 /// changes nothing.
 public final class StateOnlyRestore {
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final List<String> changes;
     /// Returns how many groups got offsets.
     private final ToIntFunction<StateRestore> write;
 
-    private StateOnlyRestore(Admin admin, List<String> changes, ToIntFunction<StateRestore> write) {
+    private StateOnlyRestore(ClusterAdmin admin, List<String> changes, ToIntFunction<StateRestore> write) {
         this.admin = admin;
         this.changes = changes;
         this.write = write;
     }
 
     /// Creates the ACLs that the cluster lacks, and deletes none.
-    public static StateOnlyRestore ofAcls(Admin admin, RestorePlan plan, Consumer<String> notes) {
+    public static StateOnlyRestore ofAcls(ClusterAdmin admin, RestorePlan plan, Consumer<String> notes) {
         checkTime(plan);
         List<Acl> present = new Inventory(admin, notes).acls();
         var changes = StateChanges.between(ClusterState.ofAcls(present), ClusterState.ofAcls(plan.state().acls()));
@@ -46,7 +47,7 @@ public final class StateOnlyRestore {
     ///
     /// @param newName of the plan's only topic; null if the topics have their old names
     public static StateOnlyRestore ofOffsets(
-            Admin admin, RestorePlan plan, String newName, Pattern groups, Consumer<String> notes) {
+            ClusterAdmin admin, RestorePlan plan, String newName, Pattern groups, Consumer<String> notes) {
         checkTime(plan);
         plan.checkNewName(newName);
         plan.gaps().stream().filter(RestorePlan.Gap::isOfOffsets).forEach(each -> notes.accept(each.note()));
@@ -70,8 +71,8 @@ public final class StateOnlyRestore {
             if (read.contains(name)) checkTopic(name, present.get(name), each, notes);
         }
         List<TopicPartition> partitions = present.values().stream().flatMap(it -> it.partitions().stream()).toList();
-        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        Map<TopicPartition, Long> starts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
+        Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
         offsets.idle().forEach(group -> noteLowered(group, ends, notes));
         List<GroupOffsets> raised = offsets.idleFrom(starts, notes);
         offsets.missingSettings(admin, plan.state(), notes).settings().forEach(each -> notes.accept(

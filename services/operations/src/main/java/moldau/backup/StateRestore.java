@@ -8,40 +8,38 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import moldau.backup.ClusterState.Acl;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
 import moldau.backup.ClusterState.Quota;
 import moldau.backup.ClusterState.Settings;
 import moldau.backup.ClusterState.User;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AclRow;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminQuotas;
 import moldau.client.engine.admin.BulkCall;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkOffsets;
-import moldau.client.engine.admin.BulkShareOffsets;
-import moldau.client.engine.admin.BulkUsers;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.CredentialChange;
 import moldau.client.engine.admin.KeyedResults;
-import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.AlterClientQuotasRequest;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
-import moldau.wire.message.CreateAclsRequest;
-import moldau.wire.message.CreateAclsResponse;
 
 /// Writes group offsets, settings, users, quotas and ACLs into a cluster. What the cluster refuses is reported, and
 /// the rest goes on.
 final class StateRestore {
     private static final int ACLS_PER_REQUEST = 5_000;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final List<String> failures = new ArrayList<>();
 
-    StateRestore(Admin admin) {
+    StateRestore(ClusterAdmin admin) {
         this.admin = admin;
     }
 
@@ -61,8 +59,8 @@ final class StateRestore {
             if (each.isShare()) shares.put(each.group(), shareRows(offsets, ends));
             else commits.put(each.group(), offsets);
         }
-        write(commits, some -> new BulkOffsets(admin.links()).commit(some, Offset::offset, Offset::metadata));
-        write(shares, some -> new BulkShareOffsets(admin.links()).alterStates(some).checkedBy((_, refusals) -> {
+        write(commits, some -> admin.groupOffsets().commit(some, it -> new Committed(it.offset(), -1, it.metadata())));
+        write(shares, some -> admin.shareOffsets().alterStates(some).checkedBy((_, refusals) -> {
             if (!refusals.isEmpty()) throw refusals.firstEntry().getValue();
         }));
         checkStates(shares);
@@ -75,7 +73,7 @@ final class StateRestore {
     private <V> void write(Map<String, V> groups, Function<Map<String, V>, BulkCall<String, Void>> call) {
         var left = new TreeMap<>(groups);
         var refusals = new TreeMap<String, Refused>();
-        Wait.on(admin.links()).upTo(admin.links().timeoutMs()).until(() -> {
+        admin.waiting().upTo(admin.timeoutMs()).until(() -> {
             KeyedResults<String, Void> results = call.apply(left).await();
             left.keySet().removeIf(group -> {
                 Refused why = refusals.compute(group, (_, _) -> refusal(() -> results.get(group)));
@@ -112,7 +110,7 @@ final class StateRestore {
     private void checkStates(Map<String, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition>> written) {
         List<String> groups = written.keySet().stream()
                 .filter(each -> written.get(each).values().stream().anyMatch(it -> it.state().length > 0)).toList();
-        var states = new BulkShareOffsets(admin.links()).states(groups).await();
+        var states = admin.shareOffsets().states(groups).await();
         for (String group : groups) {
             attempt("The offsets of group " + group, () -> states.get(group).forEach((at, now) -> {
                 var row = written.get(group).get(at);
@@ -135,8 +133,8 @@ final class StateRestore {
 
     private Runnable writer(StateKind kind, StateChanges state) {
         return switch (kind) {
-            case BROKER_DEFAULTS -> () -> settings(Admin.BROKER, state, "The default settings of brokers");
-            case GROUP_SETTINGS -> () -> settings(Admin.GROUP, state, "The settings of group ");
+            case BROKER_DEFAULTS -> () -> settings(AdminConfigs.BROKER, state, "The default settings of brokers");
+            case GROUP_SETTINGS -> () -> settings(AdminConfigs.GROUP, state, "The settings of group ");
             case USERS -> () -> users(state.users());
             case QUOTAS -> () -> quotas(state.quotas());
             case ACLS -> () -> attempt("The ACLs", () -> acls(state.acls()));
@@ -148,12 +146,12 @@ final class StateRestore {
 
     /// @param what precedes the resource's name in a failure
     private void settings(byte type, StateChanges state, String what) {
-        var wanted = new TreeMap<String, List<Admin.ConfigOp>>();
+        var wanted = new TreeMap<String, List<ConfigOp>>();
         for (Settings each : state.settings()) {
-            boolean isOfType = type == (each.group() == null ? Admin.BROKER : Admin.GROUP);
+            boolean isOfType = type == (each.group() == null ? AdminConfigs.BROKER : AdminConfigs.GROUP);
             if (isOfType) wanted.put(Objects.toString(each.group(), ""), TopicOrders.changes(each.configs()));
         }
-        var results = new BulkConfigs(admin.links()).alter(type, wanted, false).await();
+        var results = admin.configs().alter(type, wanted, false).await();
         wanted.keySet().forEach(name -> attempt(what + name, () -> results.get(name)));
     }
 
@@ -162,8 +160,7 @@ final class StateRestore {
         var byMechanism = new TreeMap<Integer, Map<String, User>>();
         users.forEach(it -> byMechanism.computeIfAbsent(it.mechanism(), _ -> new TreeMap<>()).put(it.name(), it));
         for (Map<String, User> some : byMechanism.values()) {
-            var call = new BulkUsers(admin.links()).alterCredentials(some.keySet(), name ->
-                    AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(List.of(upsertion(some.get(name)))));
+            var call = admin.users().alter(some.keySet(), name -> CredentialChange.of(upsertion(some.get(name))));
             KeyedResults<String, Void> results = call.await();
             some.keySet().forEach(name -> attempt("The credentials of user " + name, () -> results.get(name)));
         }
@@ -178,30 +175,17 @@ final class StateRestore {
     }
 
     private void quotas(List<Quota> quotas) {
-        var entries = new LinkedHashMap<Quota, AlterClientQuotasRequest.Entry>();
-        quotas.forEach(each -> entries.put(each, entry(each)));
-        var results = new BulkUsers(admin.links()).alterQuotas(entries, false)
-                .checkedBy((_, row) -> Refused.check(row.errorCode(), "quota", row.errorMessage())).await();
+        var changes = new LinkedHashMap<Quota, List<AlterClientQuotasRequest.Operation>>();
+        quotas.forEach(each -> changes.put(each, each.limits().entrySet().stream()
+                .map(it -> AdminQuotas.change(it.getKey(), it.getValue())).toList()));
+        var results = admin.quotas().alter(changes, Quota::entity, false).await();
         quotas.forEach(each -> attempt("The quota of " + each.entity(), () -> results.get(each)));
     }
 
-    private static AlterClientQuotasRequest.Entry entry(Quota quota) {
-        return new AlterClientQuotasRequest.Entry(
-                quota.entity().entrySet().stream()
-                        .map(it -> new AlterClientQuotasRequest.Entity(it.getKey(), it.getValue())).toList(),
-                quota.limits().entrySet().stream()
-                        .map(it -> new AlterClientQuotasRequest.Operation(it.getKey(), it.getValue(), false)).toList());
-    }
-
     private void acls(List<Acl> acls) {
-        for (List<Acl> some : acls.stream().gather(Gatherers.windowFixed(ACLS_PER_REQUEST)).toList()) {
-            var request = new CreateAclsRequest(some.stream().map(it -> new CreateAclsRequest.Creation(
-                    (byte) it.resourceType(), it.resourceName(), (byte) it.patternType(), it.principal(), it.host(),
-                    (byte) it.operation(), (byte) it.permission())).toList());
-            for (var each : admin.links().askAny(request, CreateAclsResponse.class).results()) {
-                Refused.check(each.errorCode(), "ACL", each.errorMessage());
-            }
-        }
+        admin.acls().create(acls, it -> new AclRow((byte) it.resourceType(), it.resourceName(), (byte) it.patternType(),
+                it.principal(), it.host(), (byte) it.operation(), (byte) it.permission()))
+                .limitedTo(ACLS_PER_REQUEST, _ -> 1).await().all();
     }
 
     private void attempt(String what, Runnable step) {

@@ -10,17 +10,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import moldau.base.Amounts;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.TopicTrash;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.DescribeConfigsResponse.Config;
-import moldau.wire.message.DescribeUserScramCredentialsRequest;
-import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
@@ -32,11 +29,11 @@ public final class UncopiedState {
     private static final byte BUILT_IN = 5;
     private static final Set<String> TOKEN_KEYS = Set.of("delegation.token.secret.key", "delegation.token.master.key");
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     /// The settings of each broker, read when they are first needed.
     private Map<Integer, List<Config>> brokers;
 
-    public UncopiedState(Admin admin) {
+    public UncopiedState(ClusterAdmin admin) {
         this.admin = admin;
     }
 
@@ -85,13 +82,13 @@ public final class UncopiedState {
                     it -> it.configSource() == OF_ONE_BROKER).map(it -> it + " of broker " + broker.getKey())).toList();
             case PASSWORDS ->
                     names(defaults(), it -> it.configSource() == Inventory.OF_ALL_BROKERS && it.isSensitive()).toList();
-            case CLIENT_METRICS -> admin.configured(Admin.CLIENT_METRICS);
+            case CLIENT_METRICS -> admin.configs().configured(AdminConfigs.CLIENT_METRICS);
             // Only check whether tokens are enabled. Listing them would return just some, and would transfer their
             // secrets.
             case DELEGATION_TOKENS -> brokers().values().stream().flatMap(List::stream)
                     .anyMatch(it -> TOKEN_KEYS.contains(it.name()) && it.configSource() != BUILT_IN)
                     ? List.of("all that were issued") : List.of();
-            case DELETED_TOPICS -> new TopicTrash(admin).list().stream().map(each -> each.name()).distinct().toList();
+            case DELETED_TOPICS -> admin.trash().list().stream().map(each -> each.name()).distinct().toList();
             case MIRRORS -> MirrorDefinition.all(MirrorStatus.settings(admin)).values().stream()
                     .filter(each -> !each.phase().isOver()).map(MirrorDefinition::name).toList();
             case TOPICS, SCHEMAS, GROUPS, GROUP_SETTINGS, QUOTAS, ACLS, SESSIONS, NODES ->
@@ -100,11 +97,7 @@ public final class UncopiedState {
     }
 
     private List<String> users() {
-        // Both null and an empty list ask for all users, but Apache Kafka never sends its refusal of a null.
-        var answer = admin.links().askAny(
-                new DescribeUserScramCredentialsRequest(List.of()), DescribeUserScramCredentialsResponse.class);
-        Refused.check(answer.errorCode(), "users", answer.errorMessage());
-        return answer.results().stream().map(DescribeUserScramCredentialsResponse.User::user).toList();
+        return List.copyOf(admin.users().describe(List.of()).keySet());
     }
 
     private static Stream<String> names(List<Config> configs, Predicate<Config> which) {
@@ -113,15 +106,15 @@ public final class UncopiedState {
     }
 
     private List<Config> defaults() {
-        return admin.configs(Admin.BROKER, "", null);
+        return admin.configs().of(AdminConfigs.BROKER, "", null);
     }
 
     /// Returns all settings of each broker, by its id.
     public Map<Integer, List<Config>> brokers() {
         if (brokers != null) return brokers;
-        List<Integer> ids = admin.links().metadata(List.of(), false).brokers().stream()
+        List<Integer> ids = admin.nodes().metadata().brokers().stream()
                 .map(MetadataResponse.Broker::nodeId).sorted().toList();
-        brokers = new BulkConfigs(admin.links()).describe(Admin.BROKER, ids, null).await().all();
+        brokers = admin.configs().describe(AdminConfigs.BROKER, ids, null).await().all();
         return brokers;
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import moldau.base.SteppedWorld;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// Works on a few partitions or files at a time. Each thread holds some megabytes, so their number bounds the memory.
 public final class Workers {
@@ -20,7 +20,7 @@ public final class Workers {
 
     /// Like the other `map`, for work that uses a Kafka client. In the simulator it runs sequentially, because only the
     /// caller's thread may use the client there.
-    static <A, B> List<B> map(Admin admin, List<A> all, int threads, Function<A, B> work) {
+    static <A, B> List<B> map(ClusterAdmin admin, List<A> all, int threads, Function<A, B> work) {
         if (admin.links().lentWorld() instanceof SteppedWorld) return all.stream().map(work).toList();
         return map(all, threads, work);
     }

@@ -2,6 +2,7 @@ package moldau.balance;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,33 +11,24 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.balance.MoveOrders.Place;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.PlannedMove;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
-import moldau.wire.message.AlterPartitionReassignmentsRequest;
-import moldau.wire.message.AlterPartitionReassignmentsResponse;
-import moldau.wire.message.AlterReplicaLogDirsRequest;
-import moldau.wire.message.AlterReplicaLogDirsResponse;
-import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
-import moldau.wire.message.IncrementalAlterConfigsResponse;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
-import moldau.wire.message.UnregisterBrokerRequest;
-import moldau.wire.message.UnregisterBrokerResponse;
 
 /// The balancer's non-blocking admin client. It reads the cluster's layout (a survey) and sends the requests for
 /// [MoveOrders]. One call must complete before the next begins.
 public final class BalanceClient {
     private static final int TIMEOUT_MS = 10_000;
-    private static final byte PREFERRED = 0;
 
     /// What the cluster has refused.
     ///
@@ -44,28 +36,32 @@ public final class BalanceClient {
     /// @param others the settings that were not changed
     public record Refusals(Map<TopicPartition, Refused> moves, List<Refused> others) {}
 
-    private final Links links;
+    private final ClusterAdmin admin;
     private final boolean needsThrottle;
     private volatile SortedMap<Integer, Endpoint> addresses = new TreeMap<>();
 
     /// @param needsThrottle false if moves should also start for a user who may not change settings
-    public BalanceClient(Links links, boolean needsThrottle) {
-        this.links = links;
+    public BalanceClient(ClusterAdmin admin, boolean needsThrottle) {
+        this.admin = admin;
         this.needsThrottle = needsThrottle;
     }
 
     public CompletableFuture<ClusterLayout> survey() {
-        var survey = new LayoutSurvey(links, this::ask);
+        var survey = new LayoutSurvey(admin, entrances());
         return survey.take().thenApply(layout -> {
             addresses = survey.addresses();
             return layout;
         });
     }
 
-    private CompletableFuture<Response> ask(Request request) {
-        var entrances = new LinkedHashSet<>(links.bootstrap());
+    private <V> CompletableFuture<V> ask(AdminRequest<V> request) {
+        return request.sendToAnyOf(entrances());
+    }
+
+    private List<Endpoint> entrances() {
+        var entrances = new LinkedHashSet<>(admin.bootstrap());
         entrances.addAll(addresses.values());
-        return links.askController(request, List.copyOf(entrances));
+        return List.copyOf(entrances);
     }
 
     /// Fails if the cluster cannot be reached, or refuses to unregister a broker. The orders may then have been
@@ -78,7 +74,7 @@ public final class BalanceClient {
                 .thenCompose(_ -> alter(orders.tidy()))
                 .thenCompose(refused -> {
                     refusals.others.addAll(refused.values());
-                    return reassign(orders.cancel(), _ -> null, true);
+                    return reassign(orders.cancel(), _ -> List.of(), true);
                 })
                 .thenCompose(_ -> alter(orders.throttle()))
                 .thenCompose(refused -> place(throttled(orders.start(), refused, refusals), orders.places(), refusals))
@@ -93,11 +89,12 @@ public final class BalanceClient {
     /// name.
     private CompletableFuture<Map<String, Refused>> alter(List<IncrementalAlterConfigsRequest.Resource> resources) {
         if (resources.isEmpty()) return CompletableFuture.completedFuture(Map.of());
-        return ask(IncrementalAlterConfigsRequest.DEFAULT.withResources(resources)).thenApply(answer -> {
+        return ask(admin.configs().alterRequest(resources, false)).thenApply(answer -> {
             var refused = new TreeMap<String, Refused>();
-            for (var each : ((IncrementalAlterConfigsResponse) answer).responses()) {
+            for (var each : answer) {
                 if (each.errorCode() == Errors.NONE) continue;
-                String subject = each.resourceType() == Admin.TOPIC ? "topic " + each.resourceName() : "the brokers";
+                String subject = each.resourceType() == AdminConfigs.TOPIC ? "topic " + each.resourceName()
+                        : "the brokers";
                 refused.put(each.resourceName(), new Refused(each.errorCode(), "the settings of " + subject,
                         each.errorMessage()));
             }
@@ -121,7 +118,8 @@ public final class BalanceClient {
     /// start. A broker that does not respond holds up only its own moves.
     private CompletableFuture<List<PlannedMove>> place(List<PlannedMove> moves, List<Place> places, Refusals refusals) {
         CompletableFuture<?> done = CompletableFuture.completedFuture(null);
-        for (var ofBroker : grouped(places, Place::broker).values()) {
+        for (var ofBroker : places.stream()
+                .collect(Collectors.groupingBy(Place::broker, TreeMap::new, Collectors.toList())).values()) {
             done = done.thenCompose(_ -> alterDirectories(ofBroker)).handle((errors, failure) -> {
                 for (Place each : ofBroker) {
                     short code = failure != null ? Errors.BROKER_NOT_AVAILABLE
@@ -142,28 +140,10 @@ public final class BalanceClient {
     ///
     /// @param places all on one broker
     private CompletableFuture<Map<TopicPartition, Short>> alterDirectories(List<Place> places) {
-        var directories = new ArrayList<AlterReplicaLogDirsRequest.Dir>();
-        grouped(places, Place::directory).forEach((directory, its) -> {
-            var topics = new ArrayList<AlterReplicaLogDirsRequest.Topic>();
-            byTopic(its.stream().map(Place::partition).toList()).forEach((topic, indexes) ->
-                    topics.add(new AlterReplicaLogDirsRequest.Topic(topic, indexes)));
-            directories.add(new AlterReplicaLogDirsRequest.Dir(directory, topics));
-        });
-        return links.ask(addresses.get(places.getFirst().broker()),
-                AlterReplicaLogDirsRequest.DEFAULT.withDirs(directories), Short.MAX_VALUE, TIMEOUT_MS)
-                .thenApply(answer -> {
-                    var errors = new TreeMap<TopicPartition, Short>();
-                    for (var topic : ((AlterReplicaLogDirsResponse) answer).results()) {
-                        for (var each : topic.partitions()) {
-                            errors.put(new TopicPartition(topic.topicName(), each.partitionIndex()), each.errorCode());
-                        }
-                    }
-                    return errors;
-                });
-    }
-
-    private static <K> Map<K, List<Place>> grouped(List<Place> places, Function<Place, K> key) {
-        return places.stream().collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()));
+        var directories = new LinkedHashMap<TopicPartition, String>();
+        places.forEach(each -> directories.put(each.partition(), each.directory()));
+        return admin.logDirs().moveRequest(directories).within(TIMEOUT_MS)
+                .sendTo(addresses.get(places.getFirst().broker()));
     }
 
     private CompletableFuture<Void> start(List<PlannedMove> moves, Refusals refusals) {
@@ -193,33 +173,29 @@ public final class BalanceClient {
         return reassign(targets.keySet(), targets::get, true);
     }
 
-    /// @param target returns null to cancel a reassignment
+    /// @param target returns an empty list to cancel a reassignment
     private CompletableFuture<Map<TopicPartition, Refused>> reassign(
             Collection<TopicPartition> partitions, Function<TopicPartition, List<Integer>> target, boolean mayResize) {
         if (partitions.isEmpty()) return CompletableFuture.completedFuture(Map.of());
-        var topics = new ArrayList<AlterPartitionReassignmentsRequest.Topic>();
-        byTopic(partitions).forEach((topic, indexes) -> topics.add(new AlterPartitionReassignmentsRequest.Topic(topic,
-                indexes.stream().map(each -> new AlterPartitionReassignmentsRequest.Partition(each,
-                        target.apply(new TopicPartition(topic, each)))).toList())));
-        return ask(AlterPartitionReassignmentsRequest.DEFAULT.withTimeoutMs(TIMEOUT_MS).withTopics(topics)
-                .withAllowReplicationFactorChange(mayResize)).thenApply(response -> {
-                    var answer = (AlterPartitionReassignmentsResponse) response;
-                    var refused = new TreeMap<TopicPartition, Refused>();
-                    // After a timeout, only the next survey can tell whether the moves have started.
-                    if (answer.errorCode() != Errors.NONE && !Errors.retriable(answer.errorCode())) {
-                        var why = new Refused(answer.errorCode(), "reassignment", answer.errorMessage());
-                        if (why.code() == Errors.UNSUPPORTED_VERSION && !mayResize) throw why;
-                        partitions.forEach(each -> refused.put(each, why));
+        var wanted = new LinkedHashMap<TopicPartition, List<Integer>>();
+        partitions.forEach(each -> wanted.put(each, target.apply(each)));
+        return ask(admin.replicas().within(TIMEOUT_MS).moveRequest(wanted, mayResize)).handle((outcomes, failure) -> {
+            var refused = new TreeMap<TopicPartition, Refused>();
+            if (failure == null) {
+                outcomes.forEach((name, it) -> {
+                    if (it.error() != Errors.NONE) {
+                        refused.put(name, new Refused(it.error(), name.toString(), it.words()));
                     }
-                    for (var topic : answer.responses()) {
-                        for (var each : topic.partitions()) {
-                            if (each.errorCode() == Errors.NONE || Errors.retriable(each.errorCode())) continue;
-                            var name = new TopicPartition(topic.name(), each.partitionIndex());
-                            refused.put(name, new Refused(each.errorCode(), name.toString(), each.errorMessage()));
-                        }
-                    }
-                    return refused;
                 });
+            } else if (cause(failure) instanceof Refused why && (mayResize || !isUnsupported(why))) {
+                partitions.forEach(each -> refused.put(each, why));
+            } else {
+                throw cause(failure);
+            }
+            // After a timeout, only the next survey can tell whether the moves have started.
+            refused.values().removeIf(why -> Errors.retriable(why.code()));
+            return refused;
+        });
     }
 
     private CompletableFuture<Void> moveInside(PlannedMove move, Refusals refusals) {
@@ -231,29 +207,23 @@ public final class BalanceClient {
         });
     }
 
-    /// Requests preferred leader elections. The response is ignored, because the next survey shows the leaders.
-    private CompletableFuture<Response> elect(List<TopicPartition> partitions) {
+    /// Requests preferred leader elections. A refusal is ignored, because the next survey shows the leaders.
+    private CompletableFuture<?> elect(List<TopicPartition> partitions) {
         if (partitions.isEmpty()) return CompletableFuture.completedFuture(null);
-        var topics = new ArrayList<ElectLeadersRequest.TopicPartitions>();
-        byTopic(partitions).forEach((topic, indexes) ->
-                topics.add(new ElectLeadersRequest.TopicPartitions(topic, indexes)));
-        return ask(new ElectLeadersRequest(PREFERRED, topics, TIMEOUT_MS));
+        return unlessRefused(ask(admin.replicas().within(TIMEOUT_MS).electRequest(partitions, false)), _ -> true);
     }
 
-    private CompletableFuture<Void> unregister(int broker) {
-        return ask(new UnregisterBrokerRequest(broker)).thenAccept(response -> {
-            var answer = (UnregisterBrokerResponse) response;
-            if (answer.errorCode() == Errors.BROKER_ID_NOT_REGISTERED) return;
-            Refused.check(answer.errorCode(), "unregistering broker " + broker, answer.errorMessage());
+    private CompletableFuture<?> unregister(int broker) {
+        return unlessRefused(ask(admin.nodes().unregisterBrokerRequest(broker)),
+                why -> why.code() == Errors.BROKER_ID_NOT_REGISTERED);
+    }
+
+    /// Returns a future that has null in place of a refusal that is harmless.
+    static <V> CompletableFuture<V> unlessRefused(CompletableFuture<V> answer, Predicate<Refused> isHarmless) {
+        return answer.exceptionally(failure -> {
+            if (cause(failure) instanceof Refused why && isHarmless.test(why)) return null;
+            throw cause(failure);
         });
-    }
-
-    private static Map<String, List<Integer>> byTopic(Collection<TopicPartition> partitions) {
-        var byTopic = new TreeMap<String, List<Integer>>();
-        for (TopicPartition each : partitions) {
-            byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
-        }
-        return byTopic;
     }
 
     static boolean isUnsupported(Throwable failure) {

@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
 
 /// Keeps the lists of drained and removed brokers, and ends the removal of a broker.
 ///
@@ -34,7 +34,7 @@ final class BrokerRemovals {
     }
 
     static void liftCordon(int broker, MoveOrders orders) {
-        MoveOrders.set(orders.tidy(), Admin.BROKER, Integer.toString(broker), CORDONED, null);
+        MoveOrders.set(orders.tidy(), AdminConfigs.BROKER, Integer.toString(broker), CORDONED, null);
     }
 
     /// Removes a broker from the lists of drained and removed brokers.
@@ -45,13 +45,13 @@ final class BrokerRemovals {
 
     private static void unlist(int broker, String key, Set<Integer> listed, MoveOrders orders) {
         var left = new TreeSet<>(listed);
-        if (left.remove(broker)) MoveOrders.set(orders.tidy(), Admin.BROKER, "", key, text(left));
+        if (left.remove(broker)) MoveOrders.set(orders.tidy(), AdminConfigs.BROKER, "", key, text(left));
     }
 
     private static void keepRegistered(ClusterLayout layout, String key, Set<Integer> listed, MoveOrders orders) {
         var left = new TreeSet<>(listed);
         if (left.removeIf(each -> !isRegistered(layout, each)) && layout.clusterSettings().containsKey(key)) {
-            MoveOrders.set(orders.tidy(), Admin.BROKER, "", key, text(left));
+            MoveOrders.set(orders.tidy(), AdminConfigs.BROKER, "", key, text(left));
         }
     }
 

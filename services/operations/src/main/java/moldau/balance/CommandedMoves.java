@@ -14,16 +14,15 @@ import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.Planner;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.IncrementalAlterConfigsRequest;
-import moldau.wire.message.IncrementalAlterConfigsResponse;
 
 /// Plans and moves for an operator, from a command or from the console, with the operator's own permissions. The
 /// methods block. If the process ends, the running moves finish, and the balancer removes their throttles.
@@ -38,8 +37,7 @@ public final class CommandedMoves {
     /// The source `DYNAMIC_BROKER_CONFIG` of DescribeConfigs.
     private static final byte SET_FOR_BROKER = 2;
 
-    private final Admin admin;
-    private final Links links;
+    private final ClusterAdmin admin;
     private final BalanceClient client;
     private final PartitionHistory history = new PartitionHistory();
     private final MoveRunner runner = new MoveRunner(true);
@@ -62,10 +60,9 @@ public final class CommandedMoves {
     /// Surveys the cluster.
     ///
     /// @param warnings gets a sentence for each thing that the cluster refuses without stopping the moves
-    public CommandedMoves(Admin admin, Consumer<String> warnings) {
+    public CommandedMoves(ClusterAdmin admin, Consumer<String> warnings) {
         this.admin = admin;
-        this.links = admin.links();
-        this.client = new BalanceClient(links, false);
+        this.client = new BalanceClient(admin, false);
         this.warnings = warnings;
         survey();
         this.policy = configured();
@@ -89,22 +86,22 @@ public final class CommandedMoves {
     }
 
     public ClusterLayout survey() {
-        long beganMs = links.nowMs();
+        long beganMs = admin.nowMs();
         layout = await(client.survey());
-        surveyMs = links.nowMs() - beganMs;
-        history.see(layout, links.nowMs(), _ -> true);
+        surveyMs = admin.nowMs() - beganMs;
+        history.see(layout, admin.nowMs(), _ -> true);
         seenRemoved.addAll(configured().removed());
         return layout;
     }
 
     private <T> T await(CompletableFuture<T> answer) {
-        return links.await(answer, links.nowMs() + 2 * PATIENCE_MS);
+        return admin.await(answer, admin.nowMs() + 2 * PATIENCE_MS);
     }
 
     /// Surveys a second time, so that the planner knows how fast each partition grows.
     public void measureTraffic() {
         if (layout.partitions().stream().mapToLong(ClusterLayout.Partition::bytes).sum() < MEASURED_BYTES_LEAST) return;
-        Wait.on(links).pause(MEASURING_MS);
+        admin.waiting().pause(MEASURING_MS);
         survey();
     }
 
@@ -122,7 +119,7 @@ public final class CommandedMoves {
         ended.clear();
         refused.clear();
         runner.queue(plan.moves());
-        progressMs = links.nowMs();
+        progressMs = admin.nowMs();
         step();
     }
 
@@ -133,9 +130,9 @@ public final class CommandedMoves {
 
     /// Waits a little, surveys the cluster, and starts the moves whose turn has come.
     public void advance() {
-        Wait wait = Wait.on(links).upTo(PATIENCE_MS).every(PAUSE_MS_USUAL);
+        Wait wait = admin.waiting().upTo(PATIENCE_MS).every(PAUSE_MS_USUAL);
         // Poll often at first, because small moves finish quickly, and back off while none finishes.
-        long pauseMs = Math.clamp((links.nowMs() - progressMs) / 4, PAUSE_MS_LEAST, PAUSE_MS_USUAL);
+        long pauseMs = Math.clamp((admin.nowMs() - progressMs) / 4, PAUSE_MS_LEAST, PAUSE_MS_USUAL);
         wait.pause(Math.max(2 * surveyMs, pauseMs));
         while (true) {
             try {
@@ -150,8 +147,8 @@ public final class CommandedMoves {
     private void step() {
         survey();
         if (isAbandoned) runner.queue(List.of());
-        MoveOrders orders = runner.step(layout, policy, history::traffic, links.nowMs());
-        if (ended.addAll(runner.takeEnded())) progressMs = links.nowMs();
+        MoveOrders orders = runner.step(layout, policy, history::traffic, admin.nowMs());
+        if (ended.addAll(runner.takeEnded())) progressMs = admin.nowMs();
         work = BalanceStatus.Work.of(runner.running(), runner.waiting(), layout, policy.bytesPerSecond());
         isTidy = false;
         BalanceClient.Refusals refusals = await(client.deliver(orders));
@@ -251,7 +248,7 @@ public final class CommandedMoves {
         var goingOn = new TreeSet<>(draining(broker));
         for (TopicPartition each : goingOn) if (layout.partition(each).isSafeToCancel()) cancelled.put(each, List.of());
         if (cancelled.isEmpty()) return List.copyOf(goingOn);
-        admin.replicas().move(cancelled).forEach((name, it) -> {
+        admin.replicas().move(cancelled, true).forEach((name, it) -> {
             if (it.error() == Errors.NONE || it.error() == Errors.NO_REASSIGNMENT_IN_PROGRESS) goingOn.remove(name);
         });
         return List.copyOf(goingOn);
@@ -265,7 +262,8 @@ public final class CommandedMoves {
     /// Cordons all of a broker's log directories, and returns a callback that restores the previous setting.
     private Runnable cordon(int broker) {
         try {
-            String before = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(BrokerRemovals.CORDONED))
+            String before = admin.configs().of(AdminConfigs.BROKER, Integer.toString(broker),
+                    List.of(BrokerRemovals.CORDONED))
                     .stream().filter(each -> each.configSource() == SET_FOR_BROKER).findFirst()
                     .map(DescribeConfigsResponse.Config::value).orElse(null);
             setCordon(broker, "*");
@@ -282,12 +280,13 @@ public final class CommandedMoves {
     /// @param directories null to remove the setting
     private void setCordon(int broker, String directories) {
         MoveOrders orders = MoveOrders.empty();
-        MoveOrders.set(orders.tidy(), Admin.BROKER, Integer.toString(broker), BrokerRemovals.CORDONED, directories);
+        MoveOrders.set(orders.tidy(), AdminConfigs.BROKER, Integer.toString(broker), BrokerRemovals.CORDONED,
+                directories);
         try {
             try {
-                var answer = (IncrementalAlterConfigsResponse) links.await(links.ask(links.broker(broker),
-                        IncrementalAlterConfigsRequest.DEFAULT.withResources(orders.tidy())));
-                for (var each : answer.responses()) Refused.check(each.errorCode(), "cordon", each.errorMessage());
+                for (var each : admin.configs().alterRequest(orders.tidy(), false).awaitFrom(broker)) {
+                    Refused.check(each.errorCode(), "cordon", each.errorMessage());
+                }
             } catch (Unreachable _) {
                 deliverOrThrow(orders);
             }
@@ -315,8 +314,8 @@ public final class CommandedMoves {
     private void setForAll(String key, String value) {
         if (layout.brokerSettings().isEmpty()) return;
         try {
-            byte operation = value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET;
-            admin.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp(key, operation, value)));
+            byte operation = value == null ? ConfigOp.DELETE : ConfigOp.SET;
+            admin.configs().alter(AdminConfigs.BROKER, "", List.of(new ConfigOp(key, operation, value)));
         } catch (Refused e) {
             warn("could not change " + key, e);
         }

@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
@@ -19,23 +18,16 @@ import moldau.balance.plan.ClusterLayout.Presence;
 import moldau.balance.plan.ClusterLayout.Reassigning;
 import moldau.balance.plan.ClusterLayout.Stored;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminLogDirs;
+import moldau.client.engine.admin.AdminRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
-import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.DescribeLogDirsRequest;
 import moldau.wire.message.DescribeLogDirsResponse;
-import moldau.wire.message.ListPartitionReassignmentsRequest;
-import moldau.wire.message.ListPartitionReassignmentsResponse;
-import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
 import moldau.wire.mirror.TopicMirror;
 
 /// Finds out the layout of a cluster, with requests that Apache Kafka's brokers answer too. The answers arrive on the
@@ -48,12 +40,10 @@ final class LayoutSurvey {
     /// The topic settings whose guarantees only Moldau's brokers enforce, each with the value that turns it off.
     private static final Map<String, String> GUARANTEES = Map.of("moldau.schema.required", "",
             "moldau.durability", "replicated", "moldau.remote.compact", "false", TopicMirror.NAME, "");
-    /// Describing settings occupies a broker's event loop, so a request names only this many topics or groups.
-    private static final int RESOURCES_PER_REQUEST = 200;
     private static final int TIMEOUT_MS = 10_000;
 
-    private final Links links;
-    private final Function<Request, CompletableFuture<Response>> ask;
+    private final ClusterAdmin admin;
+    private final List<Endpoint> entrances;
     private final Map<TopicPartition, Reassigning> reassigning = new HashMap<>();
     private final Map<Integer, List<Disk>> disks = new HashMap<>();
     private final Map<TopicPartition, List<Stored>> stored = new HashMap<>();
@@ -64,19 +54,19 @@ final class LayoutSurvey {
     private MetadataResponse metadata;
     private Predicate<String> isGuardedQueue = _ -> false;
 
-    /// @param ask sends a request to the broker whose metadata counts
-    LayoutSurvey(Links links, Function<Request, CompletableFuture<Response>> ask) {
-        this.links = links;
-        this.ask = ask;
+    /// @param entrances the first of these that responds is the broker whose metadata counts
+    LayoutSurvey(ClusterAdmin admin, List<Endpoint> entrances) {
+        this.admin = admin;
+        this.entrances = entrances;
     }
 
     /// Reassignments are listed before and after the metadata. Otherwise, a partition could be seen with both its old
     /// and its new replicas, but without the reassignment that explains them.
     CompletableFuture<ClusterLayout> take() {
         return listReassignments()
-                .thenCompose(_ -> ask.apply(MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false).withTopics(null)))
+                .thenCompose(_ -> admin.topics().metadataRequest(null, false).sendToAnyOf(entrances))
                 .thenCompose(answer -> {
-                    metadata = (MetadataResponse) answer;
+                    metadata = answer;
                     var parts = new ArrayList<CompletableFuture<?>>();
                     for (MetadataResponse.Broker each : metadata.brokers()) parts.add(describeBroker(each));
                     parts.add(describeFenced());
@@ -96,18 +86,9 @@ final class LayoutSurvey {
     }
 
     private CompletableFuture<Void> listReassignments() {
-        var request = ListPartitionReassignmentsRequest.DEFAULT.withTimeoutMs(TIMEOUT_MS).withTopics(null);
-        return ask.apply(request).thenAccept(response -> {
-            var answer = (ListPartitionReassignmentsResponse) response;
-            Refused.check(answer.errorCode(), "reassignments", answer.errorMessage());
-            for (var topic : answer.topics()) {
-                for (var each : topic.partitions()) {
-                    reassigning.put(new TopicPartition(topic.name(), each.partitionIndex()), new Reassigning(
-                            without(each.replicas(), each.addingReplicas()),
-                            without(each.replicas(), each.removingReplicas())));
-                }
-            }
-        });
+        return admin.replicas().within(TIMEOUT_MS).movingRequest().sendToAnyOf(entrances).thenAccept(rows ->
+                rows.forEach((name, it) -> reassigning.put(name, new Reassigning(
+                        without(it.replicas(), it.addingReplicas()), without(it.replicas(), it.removingReplicas())))));
     }
 
     private static List<Integer> without(List<Integer> all, List<Integer> some) {
@@ -116,14 +97,9 @@ final class LayoutSurvey {
 
     /// Brokers before Apache Kafka 4.0 cannot list fenced brokers, which then count as unregistered.
     private CompletableFuture<Void> describeFenced() {
-        return ask.apply(DescribeClusterRequest.DEFAULT.withIncludeFencedBrokers(true)).handle((answer, failure) -> {
-            if (failure != null && !BalanceClient.isUnsupported(failure)) throw BalanceClient.cause(failure);
-            if (answer instanceof DescribeClusterResponse it) {
-                Refused.check(it.errorCode(), "the cluster", it.errorMessage());
-                registered = it.brokers();
-            }
-            return null;
-        });
+        var described = admin.nodes().describeRequest(true, false).sendToAnyOf(entrances)
+                .thenAccept(answer -> registered = answer.brokers());
+        return BalanceClient.unlessRefused(described, BalanceClient::isUnsupported);
     }
 
     /// Reads a broker's settings and log directories. A broker that does not respond is marked `SILENT`, and the survey
@@ -132,19 +108,14 @@ final class LayoutSurvey {
         var at = new Endpoint(broker.host(), broker.port());
         var keys = new ArrayList<>(BalancePolicy.KEYS);
         keys.add(HAS_REMOTE_STORAGE);
-        var settings = DescribeConfigsRequest.DEFAULT.withResources(
-                List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, Integer.toString(broker.nodeId()), keys)));
-        return askAt(at, settings)
+        List<String> name = List.of(Integer.toString(broker.nodeId()));
+        return askAt(at, admin.configs().describeRequest(AdminConfigs.BROKER, name, keys))
                 .thenCompose(answer -> {
-                    for (var each : ((DescribeConfigsResponse) answer).results()) {
-                        brokerSettings.put(broker.nodeId(), values(each));
-                    }
-                    return askAt(at, DescribeLogDirsRequest.DEFAULT.withTopics(null).withIncludeFileSystems(true));
+                    for (var each : answer) brokerSettings.put(broker.nodeId(), values(each));
+                    return askAt(at, admin.logDirs().describeRequest(AdminLogDirs.Detail.REPLICAS_AND_FILE_SYSTEMS));
                 })
                 .handle((answer, _) -> {
-                    if (answer instanceof DescribeLogDirsResponse it && it.errorCode() == Errors.NONE) {
-                        readDisks(broker.nodeId(), it);
-                    }
+                    if (answer != null && answer.errorCode() == Errors.NONE) readDisks(broker.nodeId(), answer);
                     return null;
                 });
     }
@@ -175,38 +146,12 @@ final class LayoutSurvey {
         var keys = new ArrayList<>(List.of(PINNED, TIERED, MIN_IN_SYNC,
                 ThrottleSettings.LEADER_REPLICAS, ThrottleSettings.FOLLOWER_REPLICAS));
         keys.addAll(new TreeSet<>(GUARANTEES.keySet()));
-        var resources = new ArrayList<>(List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, "", null)));
-        for (var each : metadata.topics()) {
-            resources.add(new DescribeConfigsRequest.Resource(Admin.TOPIC, each.name(), keys));
-        }
-        return describe(ask, resources).thenAccept(results -> {
-            for (DescribeConfigsResponse.Resource each : results) {
-                if (each.resourceType() == Admin.BROKER) clusterSettings.putAll(values(each));
-                else topicSettings.put(each.resourceName(), each);
-            }
-        });
-    }
-
-    /// Fails if settings may not be read, because a plan without them would ignore pins and guarantees.
-    static CompletableFuture<List<DescribeConfigsResponse.Resource>> describe(
-            Function<Request, CompletableFuture<Response>> ask, List<DescribeConfigsRequest.Resource> resources) {
-        var results = new ArrayList<DescribeConfigsResponse.Resource>();
-        CompletableFuture<?> done = CompletableFuture.completedFuture(null);
-        for (int i = 0; i < resources.size(); i += RESOURCES_PER_REQUEST) {
-            var some = resources.subList(i, Math.min(resources.size(), i + RESOURCES_PER_REQUEST));
-            done = done.thenCompose(_ -> ask.apply(DescribeConfigsRequest.DEFAULT.withResources(some)))
-                    .thenAccept(answer -> results.addAll(((DescribeConfigsResponse) answer).results()));
-        }
-        return done.thenApply(_ -> {
-            // A topic may have been deleted since it was listed.
-            results.removeIf(each -> each.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION);
-            for (DescribeConfigsResponse.Resource each : results) {
-                Refused.check(each.errorCode(), "the settings of "
-                        + (each.resourceType() == Admin.BROKER ? "the brokers" : each.resourceName()),
-                        each.errorMessage());
-            }
-            return results;
-        });
+        List<String> topics = metadata.topics().stream().map(MetadataResponse.Topic::name).toList();
+        var survey = new SettingsSurvey(admin, request -> request.sendToAnyOf(entrances));
+        return CompletableFuture.allOf(
+                survey.ofCluster(null).thenAccept(results -> results.forEach(it -> clusterSettings.putAll(values(it)))),
+                survey.of(AdminConfigs.TOPIC, topics, keys)
+                        .thenAccept(results -> results.forEach(it -> topicSettings.put(it.resourceName(), it))));
     }
 
     /// In a cluster with brokers of both kinds, one of Moldau's is asked for the queues and the balancer's history.
@@ -216,16 +161,16 @@ final class LayoutSurvey {
         if (moldau == null || brokerSettings.keySet().stream().noneMatch(this::isApache)) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<?> queues = new QueueSurvey(this::askAt, moldau).take()
+        CompletableFuture<?> queues = new QueueSurvey(admin, LayoutSurvey::askAt, moldau).take()
                 .thenAccept(found -> isGuardedQueue = found);
         if (clusterSettings.getOrDefault(MoveHistory.SETTING, "") != null) return queues;
-        var history = new DescribeConfigsRequest.Resource(Admin.BROKER, "", List.of(MoveHistory.SETTING));
-        return queues.thenCompose(_ -> describe(request -> askAt(moldau, request), List.of(history)))
+        var survey = new SettingsSurvey(admin, request -> askAt(moldau, request));
+        return queues.thenCompose(_ -> survey.ofCluster(List.of(MoveHistory.SETTING)))
                 .thenAccept(results -> results.forEach(each -> clusterSettings.putAll(values(each))));
     }
 
-    private CompletableFuture<Response> askAt(Endpoint broker, Request request) {
-        return links.ask(broker, request, Short.MAX_VALUE, TIMEOUT_MS);
+    private static <V> CompletableFuture<V> askAt(Endpoint broker, AdminRequest<V> request) {
+        return request.within(TIMEOUT_MS).sendTo(broker);
     }
 
     private boolean isApache(int broker) {

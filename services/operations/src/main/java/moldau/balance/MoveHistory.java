@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import moldau.balance.PastMove.Outcome;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.MoveReason;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
 
 /// The moves that have ended. The newest are stored in a setting of all brokers, so that a balancer that has restarted,
 /// or runs in another broker, undoes neither its predecessor's work nor an operator's. All times are by the wall clock.
@@ -77,7 +77,7 @@ public final class MoveHistory {
         String text = kept.stream().map(PastMove::text).collect(Collectors.joining(","));
         assert text.length() <= CHARS_MAX : text.length();
         savedMs = nowMs;
-        MoveOrders.set(orders.history(), Admin.BROKER, "", SETTING, text);
+        MoveOrders.set(orders.history(), AdminConfigs.BROKER, "", SETTING, text);
     }
 
     /// The moves that are stored, or are about to be.

@@ -3,8 +3,8 @@ package moldau.balance;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.balance.plan.PlannedMove;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.message.IncrementalAlterConfigsRequest.Config;
 import moldau.wire.message.IncrementalAlterConfigsRequest.Resource;
 
@@ -39,7 +39,7 @@ public record MoveOrders(
     ///
     /// @param value null to remove the setting
     static void set(List<Resource> to, byte type, String name, String key, String value) {
-        add(to, type, name, new Config(key, value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value));
+        add(to, type, name, new Config(key, value == null ? ConfigOp.DELETE : ConfigOp.SET, value));
     }
 
     static void add(List<Resource> to, byte type, String name, Config change) {

@@ -19,8 +19,9 @@ import java.util.function.Function;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.PlannedMove;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.inventory.ThrottleList;
 import moldau.wire.message.IncrementalAlterConfigsRequest.Config;
 
@@ -112,8 +113,8 @@ public final class MoveThrottles {
             entries.add(entry(partition, (isCommand ? MARK_OF_COMMAND : MARK_OF_BALANCER) + each.reason().code()));
         }
         if (entries.isEmpty()) return;
-        MoveOrders.add(orders.throttle(), Admin.TOPIC, topic,
-                new Config(key, Admin.ConfigOp.APPEND, list(entries)));
+        MoveOrders.add(orders.throttle(), AdminConfigs.TOPIC, topic,
+                new Config(key, ConfigOp.APPEND, list(entries)));
     }
 
     /// Removes the throttles of marked partitions.
@@ -139,9 +140,9 @@ public final class MoveThrottles {
             for (String entry : present) if (entry.startsWith(each.partition() + ":")) entries.add(entry);
         }
         if (entries.isEmpty()) return;
-        MoveOrders.add(orders.tidy(), Admin.TOPIC, topic, entries.size() == present.size() && !isBusy
-                ? new Config(key, Admin.ConfigOp.DELETE, null)
-                : new Config(key, Admin.ConfigOp.SUBTRACT, list(entries)));
+        MoveOrders.add(orders.tidy(), AdminConfigs.TOPIC, topic, entries.size() == present.size() && !isBusy
+                ? new Config(key, ConfigOp.DELETE, null)
+                : new Config(key, ConfigOp.SUBTRACT, list(entries)));
     }
 
     /// The rate that is in force for all brokers, whoever has set it, or 0.
@@ -159,14 +160,16 @@ public final class MoveThrottles {
                 && Math.abs(Long.parseLong(own) - bytesPerSecond) <= bytesPerSecond / 10;
         if (keys.isEmpty() || isClose) return;
         lastRate = Long.toString(bytesPerSecond);
-        for (String each : keys) MoveOrders.set(orders.throttle(), Admin.BROKER, "", each, lastRate);
-        MoveOrders.set(orders.throttle(), Admin.BROKER, "", OWN_RATE, lastRate);
+        for (String each : keys) MoveOrders.set(orders.throttle(), AdminConfigs.BROKER, "", each, lastRate);
+        MoveOrders.set(orders.throttle(), AdminConfigs.BROKER, "", OWN_RATE, lastRate);
     }
 
     void unlimit(ClusterLayout layout, MoveOrders orders) {
         if (!layout.clusterSettings().containsKey(OWN_RATE)) return;
-        for (String each : RATES) if (isOwn(layout, each)) MoveOrders.set(orders.tidy(), Admin.BROKER, "", each, null);
-        MoveOrders.set(orders.tidy(), Admin.BROKER, "", OWN_RATE, null);
+        for (String each : RATES) {
+            if (isOwn(layout, each)) MoveOrders.set(orders.tidy(), AdminConfigs.BROKER, "", each, null);
+        }
+        MoveOrders.set(orders.tidy(), AdminConfigs.BROKER, "", OWN_RATE, null);
     }
 
     private String ownRate(ClusterLayout layout) {

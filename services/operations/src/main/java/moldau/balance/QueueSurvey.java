@@ -5,23 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.DescribeShareGroupOffsetsRequest;
-import moldau.wire.message.DescribeShareGroupOffsetsResponse;
-import moldau.wire.message.FindCoordinatorRequest;
-import moldau.wire.message.FindCoordinatorResponse;
-import moldau.wire.message.ListConfigResourcesRequest;
-import moldau.wire.message.ListConfigResourcesResponse;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
 
 /// Finds the topics of the share groups that have delays, backoff, a time to live or order by key. A partition's leader
 /// enforces these, and a broker of Apache Kafka does not.
@@ -33,28 +24,26 @@ final class QueueSurvey {
     /// that follow waiting ones.
     private static final String SHARE_STATE = "__share_group_state";
 
-    private final BiFunction<Endpoint, Request, CompletableFuture<Response>> ask;
+    private final ClusterAdmin admin;
+    private final BrokerRoute route;
     private final Endpoint broker;
     private final Set<String> topics = new HashSet<>();
     private boolean isWhole = true;
 
     /// @param broker one that runs Moldau, because Apache Kafka does not show these settings
-    QueueSurvey(BiFunction<Endpoint, Request, CompletableFuture<Response>> ask, Endpoint broker) {
-        this.ask = ask;
+    QueueSurvey(ClusterAdmin admin, BrokerRoute route, Endpoint broker) {
+        this.admin = admin;
+        this.route = route;
         this.broker = broker;
     }
 
     /// Returns which topics may be such queues. If the topics of a group are not known, that is every topic.
     CompletableFuture<Predicate<String>> take() {
-        return ask.apply(broker, ListConfigResourcesRequest.DEFAULT.withResourceTypes(List.of(Admin.GROUP)))
-                .thenCompose(response -> {
-                    var answer = (ListConfigResourcesResponse) response;
-                    Refused.check(answer.errorCode(), "the list of groups", null);
-                    List<String> keys = GUARANTEES.keySet().stream().sorted().toList();
-                    return LayoutSurvey.describe(request -> ask.apply(broker, request), answer.configResources()
-                            .stream().map(each -> new DescribeConfigsRequest.Resource(Admin.GROUP, each.resourceName(),
-                                    keys)).toList());
-                })
+        List<String> keys = GUARANTEES.keySet().stream().sorted().toList();
+        var survey = new SettingsSurvey(admin, request -> route.ask(broker, request));
+        return route.ask(broker, admin.configs().listRequest(List.of(AdminConfigs.GROUP)))
+                .thenCompose(answer -> survey.of(AdminConfigs.GROUP,
+                        AdminConfigs.listed(answer).stream().map(AdminConfigs.Resource::name).toList(), keys))
                 .thenCompose(groups -> {
                     CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
                     for (DescribeConfigsResponse.Resource each : groups) {
@@ -72,15 +61,9 @@ final class QueueSurvey {
 
     private CompletableFuture<Void> addTopics(String group) {
         topics.add(SHARE_STATE);
-        return ask.apply(broker, FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of(group)))
-                .thenCompose(answer -> {
-                    var it = ((FindCoordinatorResponse) answer).coordinators().getFirst();
-                    Refused.check(it.errorCode(), "group " + group, it.errorMessage());
-                    return ask.apply(new Endpoint(it.host(), it.port()), new DescribeShareGroupOffsetsRequest(
-                            List.of(new DescribeShareGroupOffsetsRequest.Group(group, null))));
-                })
-                .thenAccept(answer -> {
-                    var it = ((DescribeShareGroupOffsetsResponse) answer).groups().getFirst();
+        return route.ask(broker, admin.groups().coordinatorRequest(group))
+                .thenCompose(at -> route.ask(at, admin.shareOffsets().describeRequest(group)))
+                .thenAccept(it -> {
                     // The jobs of a group that has not consumed yet may wait in any topic.
                     isWhole &= it.errorCode() == Errors.NONE && !it.topics().isEmpty();
                     it.topics().forEach(each -> topics.add(each.topicName()));

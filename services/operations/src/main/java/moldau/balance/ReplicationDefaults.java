@@ -2,9 +2,10 @@ package moldau.balance;
 
 import java.util.HashMap;
 import java.util.List;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.net.Wait;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.message.MetadataResponse;
 
 /// A cluster's default replication settings. A cluster that began with one node raises the replication factor of new
@@ -27,14 +28,15 @@ public record ReplicationDefaults(boolean grows, int replicas, int inSync) {
     private static final ReplicationDefaults UNKNOWN = new ReplicationDefaults(false, -1, -1);
 
     /// Reads the settings of the broker with the lowest id, which is the oldest if nodes joined one by one.
-    public static ReplicationDefaults of(Admin admin) {
-        var first = admin.links().metadata(List.of(), false).brokers().stream()
+    public static ReplicationDefaults of(ClusterAdmin admin) {
+        var first = admin.nodes().metadata().brokers().stream()
                 .mapToInt(MetadataResponse.Broker::nodeId).min();
         if (first.isEmpty()) return UNKNOWN;
         var values = new HashMap<String, String>();
         try {
             String broker = Integer.toString(first.getAsInt());
-            for (var each : admin.configs(Admin.BROKER, broker, List.of(GROWS_KEY, REPLICAS_KEY, IN_SYNC_KEY))) {
+            for (var each
+                    : admin.configs().of(AdminConfigs.BROKER, broker, List.of(GROWS_KEY, REPLICAS_KEY, IN_SYNC_KEY))) {
                 if (each.value() != null) values.put(each.name(), each.value().strip());
             }
         } catch (Refused notForUs) {
@@ -56,21 +58,21 @@ public record ReplicationDefaults(boolean grows, int replicas, int inSync) {
     }
 
     /// Like [#raiseInSync], but retries for a few seconds while the metadata catches up with finished moves.
-    public static boolean raiseInSyncAfterMoves(Admin admin) {
-        return Wait.on(admin.links()).upTo(METADATA_DELAY_MS_MAX).until(() -> raiseInSync(admin));
+    public static boolean raiseInSyncAfterMoves(ClusterAdmin admin) {
+        return admin.waiting().upTo(METADATA_DELAY_MS_MAX).until(() -> raiseInSync(admin));
     }
 
     /// Raises `min.insync.replicas` of the cluster, if it has brokers enough and every partition has all its replicas.
     ///
     /// @return whether it did
-    public static boolean raiseInSync(Admin admin) {
-        MetadataResponse now = admin.links().metadata(null, false);
+    public static boolean raiseInSync(ClusterAdmin admin) {
+        MetadataResponse now = admin.topics().withBrokers(null);
         boolean isReady = now.brokers().size() >= REPLICAS
                 && now.topics().stream().flatMap(each -> each.partitions().stream()).allMatch(each ->
                         each.replicaNodes().size() >= REPLICAS && each.isrNodes().size() >= IN_SYNC);
         if (!isReady) return false;
-        admin.alterConfigs(Admin.BROKER, "",
-                List.of(new Admin.ConfigOp(IN_SYNC_KEY, Admin.ConfigOp.SET, Integer.toString(IN_SYNC))));
+        admin.configs().alter(AdminConfigs.BROKER, "",
+                List.of(new ConfigOp(IN_SYNC_KEY, ConfigOp.SET, Integer.toString(IN_SYNC))));
         return true;
     }
 }

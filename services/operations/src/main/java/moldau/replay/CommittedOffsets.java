@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// Tells whether a `read_committed` consumer gets the record at an offset. It remembers each partition's last fetch,
 /// because dead letters mostly come in the order of their original records.
@@ -33,14 +34,14 @@ final class CommittedOffsets {
     /// @param committed the sorted offsets of the committed records from `from` to `before`
     private record Window(long from, long before, long[] committed) {}
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final RangeReader reader;
     private final LongConsumer memory;
     private final Map<TopicPartition, Bounds> bounds = new HashMap<>();
     private final Map<TopicPartition, Window> windows = new HashMap<>();
     private final Set<TopicPartition> unreadable = new HashSet<>();
 
-    CommittedOffsets(Admin admin, RangeReader committed, LongConsumer memory) {
+    CommittedOffsets(ClusterAdmin admin, RangeReader committed, LongConsumer memory) {
         this.admin = admin;
         this.reader = committed;
         this.memory = memory;
@@ -66,8 +67,9 @@ final class CommittedOffsets {
     private Bounds lookUpBounds(TopicPartition partition) {
         memory.accept(WINDOW_OFFSETS * Long.BYTES);
         List<TopicPartition> one = List.of(partition);
-        return new Bounds(admin.offsets(one, Admin.EARLIEST).get(partition),
-                reader.consumer().endOffsets(one).get(partition), admin.offsets(one, Admin.LATEST).get(partition));
+        return new Bounds(admin.offsets().at(one, AdminOffsets.EARLIEST).get(partition),
+                reader.consumer().endOffsets(one).get(partition),
+                admin.offsets().at(one, AdminOffsets.LATEST).get(partition));
     }
 
     private Window read(TopicPartition partition, long from, long stable) {

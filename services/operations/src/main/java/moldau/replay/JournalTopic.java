@@ -4,26 +4,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.wire.Errors;
 import moldau.wire.inventory.CarriedSettings;
 
 /// The topic of a [ReplayJournal], which an operator may have created with settings under which it forgets.
-record JournalTopic(Admin admin, String name) {
+record JournalTopic(ClusterAdmin admin, String name) {
     private static final int REPLICAS = 3;
     private static final String CLEANUP = "cleanup.policy";
 
     boolean exists() {
-        return admin.topic(name) != null;
+        return admin.topics().find(name) != null;
     }
 
     /// Returns false if the topic was already there.
     boolean createIfMissing() {
         if (exists()) return false;
-        short replicas = (short) Math.min(REPLICAS, admin.describeCluster().brokers().size());
+        short replicas = (short) Math.min(REPLICAS, admin.nodes().describe().brokers().size());
         try {
-            admin.createTopic(new Admin.NewTopic(name, 1, replicas, Map.of(CLEANUP, "compact")), false);
+            admin.topics().create(new TopicSpec(name, 1, replicas, Map.of(CLEANUP, "compact")), false);
             return true;
         } catch (Refused refused) {
             if (refused.code() != Errors.TOPIC_ALREADY_EXISTS) throw refused;
@@ -34,7 +36,8 @@ record JournalTopic(Admin admin, String name) {
     /// Returns a warning unless the topic is known to keep its entries.
     Optional<String> flaw() {
         Map<String, String> settings =
-                CarriedSettings.values(admin.configs(Admin.TOPIC, List.of(name)).getOrDefault(name, List.of()));
+                CarriedSettings.values(admin.configs().ofEach(AdminConfigs.TOPIC, List.of(name), null)
+                        .getOrDefault(name, List.of()));
         if (!settings.containsKey(CLEANUP)) {
             return Optional.of("You may not read the settings of " + name + ". It keeps what was sent only with "
                     + CLEANUP + "=compact.");

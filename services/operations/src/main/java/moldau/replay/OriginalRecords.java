@@ -6,10 +6,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 
 /// Finds the records that dead letters name. Apache Kafka's brokers never copy a record's headers into its dead letter,
@@ -24,13 +25,13 @@ final class OriginalRecords {
 
     private record Bounds(long start, long end) {}
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final RangeReader reader;
     private final Map<TopicPartition, Bounds> bounds = new HashMap<>();
     private final LinkedHashMap<Place, Received> cache = new LinkedHashMap<>();
     private long cachedBytes;
 
-    OriginalRecords(Admin admin, RangeReader reader) {
+    OriginalRecords(ClusterAdmin admin, RangeReader reader) {
         this.admin = admin;
         this.reader = reader;
     }
@@ -72,7 +73,7 @@ final class OriginalRecords {
     private Received read(Place place) {
         if (cache.containsKey(place)) return cache.get(place);
         Bounds known = bounds.computeIfAbsent(place.partition,
-                each -> new Bounds(offset(each, Admin.EARLIEST), offset(each, Admin.LATEST)));
+                each -> new Bounds(offset(each, AdminOffsets.EARLIEST), offset(each, AdminOffsets.LATEST)));
         if (place.offset < known.start) return null;
         var first = new ArrayList<Received>(1);
         reader.read(place.partition, place.offset, known.end, () -> !first.isEmpty(), record -> {
@@ -83,7 +84,7 @@ final class OriginalRecords {
     }
 
     private long offset(TopicPartition partition, long which) {
-        return admin.offsets(List.of(partition), which).get(partition);
+        return admin.offsets().at(List.of(partition), which).get(partition);
     }
 
     private void keep(Place place, Received record) {

@@ -8,9 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.key.KeyPartitioner;
 import moldau.registry.key.PartitionerEvidence;
 import moldau.wire.Errors;
@@ -25,17 +26,17 @@ final class PartitionerSurvey {
 
     private record Key(int hash, int partition, List<KeyPartitioner> explainedBy) {}
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final RangeReader reader;
 
-    PartitionerSurvey(Admin admin, RangeReader committed) {
+    PartitionerSurvey(ClusterAdmin admin, RangeReader committed) {
         this.admin = admin;
         this.reader = committed;
     }
 
     PartitionerEvidence of(String topic) {
         try {
-            List<TopicPartition> partitions = admin.partitions(topic);
+            List<TopicPartition> partitions = admin.topics().partitions(topic);
             return PartitionerEvidence.of(
                     newestKeys(partitions).stream().map(Key::explainedBy).toList(), partitions.size());
         } catch (Refused refused) {
@@ -45,7 +46,7 @@ final class PartitionerSurvey {
     }
 
     private List<Key> newestKeys(List<TopicPartition> partitions) {
-        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
+        Map<TopicPartition, Long> starts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
         Map<TopicPartition, Long> ends = reader.consumer().endOffsets(partitions);
         var writtenMs = new HashMap<Key, Long>();
         // The last partitions are the newest, so they have the fewest keys of an earlier partition count.

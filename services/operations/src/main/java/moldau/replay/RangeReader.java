@@ -10,7 +10,7 @@ import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.ShortRanges;
+import moldau.client.engine.stored.ShortRanges;
 
 /// Reads ranges of offsets with a consumer that has no group.
 ///

@@ -9,17 +9,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkCall;
-import moldau.client.engine.admin.BulkOffsets;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.replay.ReplayRequest.Option;
 import moldau.replay.ReplayTally.Kind;
 import moldau.wire.message.DescribeClusterResponse;
-import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -32,7 +29,7 @@ public final class Replay {
 
     private static final int GROUPS_NAMED_MAX = 10;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final RangeReader source;
     private final ReplayRequest request;
     private final LongConsumer memory;
@@ -48,7 +45,7 @@ public final class Replay {
     public record Readers(RangeReader source, RangeReader lookups, RangeReader committed) {}
 
     /// @param memory is told the bytes that the replay is about to hold, and may throw
-    public Replay(Admin admin, Readers readers, ReplayRequest request, LongConsumer memory) {
+    public Replay(ClusterAdmin admin, Readers readers, ReplayRequest request, LongConsumer memory) {
         this.admin = admin;
         this.source = readers.source;
         this.request = request;
@@ -61,7 +58,7 @@ public final class Replay {
     }
 
     private MetadataResponse.Topic existing(String name) {
-        MetadataResponse.Topic topic = admin.topic(name);
+        MetadataResponse.Topic topic = admin.topics().find(name);
         if (topic == null) throw new ReplayFailure("The topic " + name + " does not exist.");
         return topic;
     }
@@ -92,7 +89,7 @@ public final class Replay {
     }
 
     private Map<TopicPartition, Long> ends(List<String> notes) {
-        Map<TopicPartition, Long> written = admin.offsets(request.from().keySet(), Admin.LATEST);
+        Map<TopicPartition, Long> written = admin.offsets().at(request.from().keySet(), AdminOffsets.LATEST);
         var ends = new TreeMap<TopicPartition, Long>();
         source.consumer().endOffsets(written.keySet()).forEach((each, stable) -> {
             long wanted = Math.min(written.get(each), request.before().getOrDefault(each, Long.MAX_VALUE));
@@ -142,13 +139,14 @@ public final class Replay {
 
     private List<String> groupsReading(List<String> topics) {
         // The names are only examples, and the warning holds without those whose requests fail.
-        var brokers = admin.describeCluster().brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
-        var byIsShared = BulkCall.toBrokers(admin.links(), brokers, ListGroupsRequest.DEFAULT, ListGroupsResponse.class)
-                .awaitOneRound().successes().values().stream().flatMap(each -> each.groups().stream())
+        var brokers = admin.nodes().describe().brokers().stream().map(DescribeClusterResponse.Broker::brokerId)
+                .toList();
+        var byIsShared = admin.groups().listAt(brokers).awaitOneRound().successes().values().stream()
+                .flatMap(List::stream)
                 .collect(Collectors.partitioningBy(each -> each.groupType().equalsIgnoreCase("share"),
                         Collectors.mapping(ListGroupsResponse.Group::groupId, Collectors.toList())));
-        return Stream.of(new BulkOffsets(admin.links()).committed(byIsShared.get(false)),
-                        new BulkShareOffsets(admin.links()).starts(byIsShared.get(true)))
+        return Stream.of(admin.groupOffsets().committed(byIsShared.get(false)),
+                        admin.shareOffsets().starts(byIsShared.get(true)))
                 .flatMap(call -> call.awaitOneRound().successes().entrySet().stream())
                 .filter(each -> each.getValue().keySet().stream().anyMatch(at -> topics.contains(at.topic())))
                 .map(Map.Entry::getKey).sorted().limit(GROUPS_NAMED_MAX).toList();

@@ -15,12 +15,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
@@ -42,7 +43,7 @@ final class ReplayJournal {
 
     private record Claim(JournalEntry entry, long expiresMs) {}
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final RangeReader reader;
     private final JournalTopic topic;
     private final TopicPartition journal;
@@ -64,7 +65,8 @@ final class ReplayJournal {
     private long oldestEntryMs = Long.MAX_VALUE;
     private int foreignRecords;
 
-    ReplayJournal(Admin admin, RangeReader reader, String name, MetadataResponse.Topic source, LongConsumer memory) {
+    ReplayJournal(ClusterAdmin admin, RangeReader reader, String name, MetadataResponse.Topic source,
+            LongConsumer memory) {
         this.admin = admin;
         this.reader = reader;
         this.topic = new JournalTopic(admin, name);
@@ -80,8 +82,8 @@ final class ReplayJournal {
         if (!explained(topic::exists)) return;
         topic.flaw().ifPresent(doubts::add);
         readToEnd();
-        hasLostEntries = admin.offsets(List.of(journal), Admin.EARLIEST).get(journal) > 0;
-        Wait wait = Wait.on(admin.links());
+        hasLostEntries = admin.offsets().at(List.of(journal), AdminOffsets.EARLIEST).get(journal) > 0;
+        Wait wait = admin.waiting();
         for (String key : List.copyOf(claims.keySet())) {
             while (claims.containsKey(key) && System.currentTimeMillis() < claims.get(key).expiresMs) {
                 wait.pause();
@@ -109,7 +111,7 @@ final class ReplayJournal {
     }
 
     private void readToEnd() {
-        explained(() -> position = read(admin.offsets(List.of(journal), Admin.LATEST).get(journal), sent));
+        explained(() -> position = read(admin.offsets().at(List.of(journal), AdminOffsets.LATEST).get(journal), sent));
     }
 
     /// @return the position after the reading
@@ -150,9 +152,9 @@ final class ReplayJournal {
         var missing = new HashSet<String>();
         for (RecordSet.Member each : claim.records()) missing.add(mark(each));
         claim.ends().forEach((target, from) -> {
-            MetadataResponse.Topic found = admin.topic(target.topic());
+            MetadataResponse.Topic found = admin.topics().find(target.topic());
             if (found == null || target.partition() >= found.partitions().size()) return;
-            long end = admin.offsets(List.of(target), Admin.LATEST).get(target);
+            long end = admin.offsets().at(List.of(target), AdminOffsets.LATEST).get(target);
             reader.read(target, from, end, missing::isEmpty, record -> missing.remove(ReplayMark.of(record)));
         });
         if (!missing.isEmpty()) {

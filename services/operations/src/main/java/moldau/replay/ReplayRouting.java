@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
@@ -28,7 +28,7 @@ final class ReplayRouting {
     private final PartitionerSurvey survey;
     private final Map<String, PartitionerEvidence> findings = new HashMap<>();
 
-    ReplayRouting(Admin admin, ReplayRequest request, Replay.Readers readers, LongConsumer memory) {
+    ReplayRouting(ClusterAdmin admin, ReplayRequest request, Replay.Readers readers, LongConsumer memory) {
         this.request = request;
         this.topics = new ReplayTargets(admin, request.journal());
         this.copies = new ReplayedCopies(admin, readers.committed(), topics, request.topic(), memory);

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 
 /// Sends records in batches, each between its claim and its confirmation in the [ReplayJournal].
@@ -21,14 +22,14 @@ final class ReplaySender {
 
     final ReplayTally tally = new ReplayTally();
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Producer producer;
     private final ReplayJournal journal;
     private final Map<RecordSet.Member, Event> batch = new LinkedHashMap<>();
     private long batchBytes;
     private long sent;
 
-    ReplaySender(Admin admin, Producer producer, ReplayJournal journal) {
+    ReplaySender(ClusterAdmin admin, Producer producer, ReplayJournal journal) {
         this.admin = admin;
         this.producer = producer;
         this.journal = journal;
@@ -49,7 +50,7 @@ final class ReplaySender {
         if (batch.isEmpty()) return;
         var targets = new HashSet<TopicPartition>();
         for (Event each : batch.values()) targets.add(new TopicPartition(each.topic(), each.partition()));
-        var claim = new JournalEntry(List.copyOf(batch.keySet()), admin.offsets(targets, Admin.LATEST));
+        var claim = new JournalEntry(List.copyOf(batch.keySet()), admin.offsets().at(targets, AdminOffsets.LATEST));
         // The wall clock also counts the time for which this machine was asleep.
         long deadlineMs = System.currentTimeMillis() + ReplayJournal.SENDING_MAX.toMillis();
         String key = journal.claim(producer, claim);

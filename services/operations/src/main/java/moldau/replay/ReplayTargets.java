@@ -3,9 +3,10 @@ package moldau.replay;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.MetadataResponse;
@@ -19,12 +20,12 @@ final class ReplayTargets {
     private static final String BYTES_MAX = "max.message.bytes";
     private static final String USUAL_BYTES_MAX = "1048588";
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final String journal;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<String, Map<String, String>> settings = new HashMap<>();
 
-    ReplayTargets(Admin admin, String journal) {
+    ReplayTargets(ClusterAdmin admin, String journal) {
         this.admin = admin;
         this.journal = journal;
     }
@@ -40,7 +41,7 @@ final class ReplayTargets {
     private int lookUpPartitions(String name) {
         if (!name.matches("[\\w.-]{1,249}") || name.equals(journal)) return 0;
         try {
-            MetadataResponse.Topic topic = admin.topic(name);
+            MetadataResponse.Topic topic = admin.topics().find(name);
             return topic == null || topic.isInternal() ? 0 : topic.partitions().size();
         } catch (Refused e) {
             if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED || e.code() == Errors.INVALID_TOPIC_EXCEPTION) return 0;
@@ -68,6 +69,7 @@ final class ReplayTargets {
 
     private Map<String, String> settings(String topic) {
         return settings.computeIfAbsent(topic, _ -> CarriedSettings.values(admin
-                .configs(Admin.TOPIC, List.of(topic), List.of(CLEANUP, BYTES_MAX)).getOrDefault(topic, List.of())));
+                .configs().ofEach(AdminConfigs.TOPIC, List.of(topic), List.of(CLEANUP, BYTES_MAX))
+                .getOrDefault(topic, List.of())));
     }
 }

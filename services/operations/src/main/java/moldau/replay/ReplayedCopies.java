@@ -8,10 +8,11 @@ import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Digits;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.stored.TimeLookup;
 import moldau.wire.Errors;
 
 /// Searches target topics for the copies that earlier replays have written, when the journal has forgotten them.
@@ -20,7 +21,7 @@ final class ReplayedCopies {
     private static final long CLOCK_SKEW_MS = Duration.ofHours(1).toMillis();
     private static final Pattern PLACE = Pattern.compile("(\\d{1,9})/(" + Digits.LONG + ")");
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final RangeReader reader;
     private final ReplayTargets topics;
     private final String source;
@@ -37,7 +38,7 @@ final class ReplayedCopies {
         private final Map<TopicPartition, Long> readFrom = new HashMap<>();
     }
 
-    ReplayedCopies(Admin admin, RangeReader reader, ReplayTargets topics, String source, LongConsumer memory) {
+    ReplayedCopies(ClusterAdmin admin, RangeReader reader, ReplayTargets topics, String source, LongConsumer memory) {
         this.admin = admin;
         this.reader = reader;
         this.topics = topics;
@@ -60,8 +61,9 @@ final class ReplayedCopies {
 
     private Search begin(String target) {
         var search = new Search();
-        search.readFrom.putAll(admin.offsets(admin.partitions(target), Admin.LATEST));
-        unlessClosed(search, () -> admin.offsets(search.readFrom.keySet(), Admin.EARLIEST).forEach((each, start) -> {
+        search.readFrom.putAll(admin.offsets().at(admin.topics().partitions(target), AdminOffsets.LATEST));
+        unlessClosed(search,
+                () -> admin.offsets().at(search.readFrom.keySet(), AdminOffsets.EARLIEST).forEach((each, start) -> {
             if (start == 0) return;
             long[] oldestMs = {Long.MAX_VALUE};
             reader.read(each, start, search.readFrom.get(each), () -> oldestMs[0] < Long.MAX_VALUE, record -> {

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import moldau.base.Addresses;
 import moldau.base.Printable;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
@@ -41,7 +41,7 @@ public final class AclFlaws {
         this.source = source;
     }
 
-    public static AclFlaws of(Admin admin) {
+    public static AclFlaws of(ClusterAdmin admin) {
         return new AclFlaws(() -> AnyBroker.settings(admin));
     }
 

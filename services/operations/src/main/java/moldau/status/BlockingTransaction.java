@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
-import moldau.client.engine.admin.BulkTransactions;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.AdminTransactions;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 
 /// An open transaction in a partition, which blocks `read_committed` consumers at its first offset.
@@ -16,7 +16,7 @@ import moldau.wire.message.DescribeProducersResponse.Producer;
 /// @param coordinated the coordinator's description; null if no coordinator knows the transaction, or the caller may
 ///     not describe it
 public record BlockingTransaction(
-        TopicPartition partition, Producer producer, TransactionStates.Described coordinated) {
+        TopicPartition partition, Producer producer, AdminTransactions.Described coordinated) {
     /// By default, only transactions older than this are reported. Younger ones usually end soon.
     public static final long LONG_MS = 10_000;
     private static final byte READ_COMMITTED = 1;
@@ -25,29 +25,29 @@ public record BlockingTransaction(
     /// Blocks.
     ///
     /// @param ends the high watermarks
-    public static Map<TopicPartition, Long> waiting(Admin admin, Map<TopicPartition, Long> ends) {
+    public static Map<TopicPartition, Long> waiting(ClusterAdmin admin, Map<TopicPartition, Long> ends) {
         var wanted = new TreeMap<TopicPartition, Long>();
-        ends.keySet().forEach(each -> wanted.put(each, Admin.LATEST));
+        ends.keySet().forEach(each -> wanted.put(each, AdminOffsets.LATEST));
         var waiting = new TreeMap<TopicPartition, Long>();
-        admin.offsets(wanted, READ_COMMITTED).forEach((each, stable) -> {
+        admin.offsets().at(wanted, READ_COMMITTED).forEach((each, stable) -> {
             if (stable.offset() < ends.get(each)) waiting.put(each, ends.get(each) - stable.offset());
         });
         return waiting;
     }
 
     /// Returns the open transactions of these partitions. Blocks.
-    public static List<BlockingTransaction> in(Admin admin, Collection<TopicPartition> partitions) {
+    public static List<BlockingTransaction> in(ClusterAdmin admin, Collection<TopicPartition> partitions) {
         var open = new ArrayList<BlockingTransaction>();
-        var producers = new BulkTransactions(admin.links()).producersOfLed(partitions, TransactionStates.LEADER);
+        var producers = admin.transactions().producersOfLed(partitions, AdminTransactions.LEADER);
         for (TopicPartition partition : partitions) {
             for (Producer each : producers.get(partition)) {
                 if (each.currentTxnStartOffset() >= 0) open.add(new BlockingTransaction(partition, each, null));
             }
         }
-        Map<Long, TransactionStates.Described> known =
+        Map<Long, AdminTransactions.Described> known =
                 admin.transactions().known(open.stream().map(each -> each.producer.producerId()).distinct().toList());
         return open.stream().map(each -> {
-            TransactionStates.Described its = known.get(each.producer.producerId());
+            AdminTransactions.Described its = known.get(each.producer.producerId());
             return its != null && its.has(each.partition)
                     ? new BlockingTransaction(each.partition, each.producer, its) : each;
         }).toList();

@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.IsolationLevel;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
-import moldau.wire.message.ListOffsetsRequest;
-import moldau.wire.message.ListOffsetsResponse;
 
 /// The start or end offsets of many partitions, from the leaders that respond at once.
 ///
@@ -25,35 +23,28 @@ public record BrokerOffsets(Map<String, long[]> byTopic, Set<Integer> responding
     /// Asks each of the brokers once, even one that leads none of the partitions. Blocks.
     ///
     /// @param leaders the leader of each partition, by topic
-    /// @param which [Admin#EARLIEST] or [Admin#LATEST]
-    public static BrokerOffsets ask(Admin admin, Collection<Integer> brokers, Map<String, int[]> leaders, long which,
-            IsolationLevel isolation) {
-        var requests = new HashMap<Integer, ListOffsetsRequest>();
-        for (int each : brokers) {
-            requests.put(each, ListOffsetsRequest.DEFAULT.withReplicaId(-1).withIsolationLevel(isolation.id())
-                    .withTopics(ledBy(each, leaders, which)));
-        }
+    /// @param which [AdminOffsets#EARLIEST] or [AdminOffsets#LATEST]
+    public static BrokerOffsets ask(ClusterAdmin admin, Collection<Integer> brokers, Map<String, int[]> leaders,
+            long which, IsolationLevel isolation) {
         var byTopic = new HashMap<String, long[]>();
         leaders.forEach((topic, its) -> byTopic.put(topic, Arrays.stream(its).mapToLong(_ -> -1).toArray()));
-        var responses = EachBroker.ask(admin, requests, ListOffsetsResponse.class);
+        var responses = EachBroker.ask(admin, brokers,
+                broker -> admin.offsets().listRequest(ledBy(broker, leaders), _ -> which, isolation.id()));
         boolean isDenied = false;
-        for (var topic : responses.values().stream().flatMap(each -> each.topics().stream()).toList()) {
-            for (var row : topic.partitions()) {
-                if (row.errorCode() == Errors.NONE) byTopic.get(topic.name())[row.partitionIndex()] = row.offset();
-                isDenied |= row.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED;
-            }
+        for (var each : responses.values().stream().flatMap(rows -> rows.entrySet().stream()).toList()) {
+            TopicPartition at = each.getKey();
+            short error = each.getValue().errorCode();
+            if (error == Errors.NONE) byTopic.get(at.topic())[at.partition()] = each.getValue().offset();
+            isDenied |= error == Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         return new BrokerOffsets(byTopic, Set.copyOf(responses.keySet()), isDenied);
     }
 
-    private static List<ListOffsetsRequest.Topic> ledBy(int broker, Map<String, int[]> leaders, long which) {
-        var topics = new ArrayList<ListOffsetsRequest.Topic>();
-        leaders.forEach((topic, its) -> {
-            var rows = IntStream.range(0, its.length).filter(i -> its[i] == broker)
-                    .mapToObj(i -> new ListOffsetsRequest.Partition(i, -1, which)).toList();
-            if (!rows.isEmpty()) topics.add(new ListOffsetsRequest.Topic(topic, rows));
-        });
-        return topics;
+    private static List<TopicPartition> ledBy(int broker, Map<String, int[]> leaders) {
+        var led = new ArrayList<TopicPartition>();
+        leaders.forEach((topic, its) -> IntStream.range(0, its.length).filter(i -> its[i] == broker)
+                .forEach(i -> led.add(new TopicPartition(topic, i))));
+        return led;
     }
 
     /// Returns -1 if the offset is not known.

@@ -1,10 +1,10 @@
 package moldau.status;
 
 import java.util.List;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
 
 /// Detects a cluster that has no Moldau broker, and therefore lacks features such as the built-in schema registry.
 public final class BrokerVendor {
@@ -15,9 +15,9 @@ public final class BrokerVendor {
 
     /// Whether no broker is a Moldau broker. Returns false if that is unknown, as when the user may not describe broker
     /// configs. Blocks.
-    public static boolean isOtherKafka(Admin admin) {
+    public static boolean isOtherKafka(ClusterAdmin admin) {
         try {
-            var brokers = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
+            var brokers = admin.nodes().describe().brokers().stream().map(each -> each.brokerId()).toList();
             // One Moldau broker settles the question, without a wait for another that may be silent.
             return lackOwnSetting(admin, brokers.stream().limit(1).toList())
                     && lackOwnSetting(admin, brokers.stream().skip(1).toList());
@@ -26,8 +26,8 @@ public final class BrokerVendor {
         }
     }
 
-    private static boolean lackOwnSetting(Admin admin, List<Integer> brokers) {
-        return new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, OWN_SETTING).await().all().values()
+    private static boolean lackOwnSetting(ClusterAdmin admin, List<Integer> brokers) {
+        return admin.configs().describe(AdminConfigs.BROKER, brokers, OWN_SETTING).await().all().values()
                 .stream().flatMap(List::stream).allMatch(setting -> setting.value() == null);
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Amounts;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterRequest;
@@ -38,7 +38,7 @@ public record ClientCensus(List<ClientUsage> rows, long observedMs, List<String>
     ///
     /// @param isDown tests for the brokers that are known not to respond
     /// @throws moldau.client.Refused without `Describe` on the cluster
-    public static ClientCensus take(Admin admin, Filter filter, IntPredicate isDown) {
+    public static ClientCensus take(ClusterAdmin admin, Filter filter, IntPredicate isDown) {
         var brokers = brokers(admin).stream().collect(Collectors.partitioningBy(
                 each -> each.isFenced() || isDown.test(each.brokerId()),
                 Collectors.mapping(DescribeClusterResponse.Broker::brokerId, Collectors.toList())));
@@ -49,13 +49,13 @@ public record ClientCensus(List<ClientUsage> rows, long observedMs, List<String>
         return of(observed, filter);
     }
 
-    private static List<DescribeClusterResponse.Broker> brokers(Admin admin) {
+    private static List<DescribeClusterResponse.Broker> brokers(ClusterAdmin admin) {
         try {
-            return admin.describeCluster(true).brokers();
+            return admin.nodes().describe(true, false).brokers();
         } catch (Refused e) {
             // Apache Kafka before 4.0 cannot list the brokers that are down.
             if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
-            return admin.describeCluster().brokers();
+            return admin.nodes().describe().brokers();
         }
     }
 

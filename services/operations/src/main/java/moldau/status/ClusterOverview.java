@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Consumer;
 import moldau.wire.message.MetadataResponse;
 
@@ -25,14 +25,14 @@ public final class ClusterOverview {
     /// @param groups the one that is furthest behind first
     public record Moment(long atMs, int brokers, List<Topic> topics, List<Group> groups) {}
 
-    private final Supplier<Admin> admin;
+    private final Supplier<ClusterAdmin> admin;
     private final WrittenAt writtenAt;
     private final Retention retention = new Retention();
     private TopicView topics;
     private GroupView groups;
 
     /// @param consumers creates a new consumer with the given overrides of its settings
-    public ClusterOverview(Supplier<Admin> admin, Function<Map<String, String>, Consumer> consumers) {
+    public ClusterOverview(Supplier<ClusterAdmin> admin, Function<Map<String, String>, Consumer> consumers) {
         this.admin = admin;
         this.writtenAt = new WrittenAt(consumers);
     }

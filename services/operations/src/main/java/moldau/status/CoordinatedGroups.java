@@ -9,35 +9,30 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkCall;
-import moldau.client.engine.admin.BulkGroups;
-import moldau.client.engine.admin.BulkOffsets;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.GroupConversion;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.Errors;
-import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
 
 /// Reads the positions of all groups that some brokers coordinate, in a few round trips for any number of both. Groups
 /// that are deleted meanwhile, or that the caller may not describe, are left out.
 public final class CoordinatedGroups {
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final SortedMap<String, ListGroupsResponse.Group> listed = new TreeMap<>();
     private final SortedMap<String, GroupPosition> positions = new TreeMap<>();
     /// The ids of the brokers, and the names of the groups, for which a response is missing.
     private final Set<Object> unanswered = new HashSet<>();
 
-    private CoordinatedGroups(Admin admin) {
+    private CoordinatedGroups(ClusterAdmin admin) {
         this.admin = admin;
     }
 
     /// Blocks, but does not wait for a coordinator that is not ready.
-    public static CoordinatedGroups at(Admin admin, Collection<Integer> brokers) {
+    public static CoordinatedGroups at(ClusterAdmin admin, Collection<Integer> brokers) {
         var groups = new CoordinatedGroups(admin);
         groups.list(brokers);
         try {
@@ -61,23 +56,19 @@ public final class CoordinatedGroups {
     }
 
     private void list(Collection<Integer> brokers) {
-        var lists = BulkCall.toBrokers(admin.links(), brokers, ListGroupsRequest.DEFAULT, ListGroupsResponse.class)
-                .map((broker, answer) -> {
-                    Refused.check(answer.errorCode(), "groups of broker " + broker, null);
-                    return answer.groups();
-                }).awaitOneRound();
+        var lists = admin.groups().listAt(brokers).awaitOneRound();
         for (RuntimeException each : lists.failures().values()) if (!isTemporary(each)) throw each;
         answered(lists).values().forEach(its -> its.forEach(each -> listed.put(each.groupId(), each)));
     }
 
     private void readQueues() {
-        answered(new BulkShareOffsets(admin.links()).offsets(names(GroupPosition::isQueue), _ -> null).awaitOneRound())
+        answered(admin.shareOffsets().offsets(names(GroupPosition::isQueue), _ -> null).awaitOneRound())
                 .forEach((name, offsets) -> positions.put(name, GroupPosition.ofQueue(listed.get(name), offsets)));
     }
 
     private void readOthers() {
         var offsets = answered(
-                new BulkOffsets(admin.links()).committed(names(each -> !GroupPosition.isQueue(each))).awaitOneRound());
+                admin.groupOffsets().committed(names(each -> !GroupPosition.isQueue(each))).awaitOneRound());
         Map<String, GroupDescription> active =
                 describe(each -> offsets.containsKey(each.groupId()) && !GroupPosition.isEmpty(each));
         var counts = LagScope.partitionCounts(admin,
@@ -94,7 +85,7 @@ public final class CoordinatedGroups {
 
     private Map<String, GroupDescription> describe(Predicate<ListGroupsResponse.Group> isWanted) {
         Predicate<ListGroupsResponse.Group> isStreams = each -> each.groupType().equalsIgnoreCase("streams");
-        var bulk = new BulkGroups(admin.links());
+        var bulk = admin.groups();
         var found = new HashMap<String, GroupDescription>();
         answered(bulk.describe(names(isWanted.and(isStreams.negate())), false).awaitOneRound())
                 .forEach((name, it) -> found.put(name, it.value().group()));

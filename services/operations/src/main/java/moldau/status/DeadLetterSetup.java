@@ -6,11 +6,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
 
@@ -27,9 +26,9 @@ public final class DeadLetterSetup {
         ENABLED, NOT_ENABLED, MISSING;
 
         /// Looks up topics. The function throws [Refused] if the caller may not describe a topic or its settings.
-        public static Function<String, TopicState> of(Admin admin, Collection<String> topics) {
-            var found = new BulkTopics(admin.links()).metadata(topics).await();
-            var configs = new BulkConfigs(admin.links()).describe(Admin.TOPIC, found.all().values().stream()
+        public static Function<String, TopicState> of(ClusterAdmin admin, Collection<String> topics) {
+            var found = admin.topics().metadata(topics).await();
+            var configs = admin.configs().describe(AdminConfigs.TOPIC, found.all().values().stream()
                     .filter(each -> each.errorCode() == Errors.NONE).map(each -> each.name()).toList(),
                     List.of(ENABLE)).await();
             return topic -> {
@@ -56,13 +55,13 @@ public final class DeadLetterSetup {
 
     /// Returns a warning about the group's dead-letter topic, or null if there is no problem or the caller may not
     /// describe the configs. Blocks.
-    public static String flaw(Admin admin, String group) {
+    public static String flaw(ClusterAdmin admin, String group) {
         try {
-            String topic = setting(admin, Admin.GROUP, group, TOPIC);
+            String topic = setting(admin, AdminConfigs.GROUP, group, TOPIC);
             if (topic.isEmpty()) return null;
             // The prefix is read from the group's coordinator, because any other broker may be down while the group can
             // still be described.
-            String ofName = nameCheck(admin, () -> admin.groups().coordinator(group).nodeId()).apply(topic);
+            String ofName = nameCheck(admin, () -> admin.groups().coordinator(group).id()).apply(topic);
             return ofName != null ? ofName : TopicState.of(admin, List.of(topic)).apply(topic).flaw(topic);
         } catch (Refused refused) {
             return refused.code() != Errors.INVALID_TOPIC_EXCEPTION ? null
@@ -72,19 +71,19 @@ public final class DeadLetterSetup {
 
     /// Returns a warning if the topic's name lacks the prefix that brokers require of dead-letter topics, or else null.
     /// Blocks.
-    public static String flawOfName(Admin admin, String topic) {
+    public static String flawOfName(ClusterAdmin admin, String topic) {
         return topic.isBlank() ? null : nameCheck(admin).apply(topic.strip());
     }
 
     /// Reads the brokers' prefix once, and returns [#flawOfName] for any number of topics. Blocks.
-    public static UnaryOperator<String> nameCheck(Admin admin) {
-        return nameCheck(admin, () -> admin.describeCluster().brokers().stream().findFirst()
+    public static UnaryOperator<String> nameCheck(ClusterAdmin admin) {
+        return nameCheck(admin, () -> admin.nodes().describe().brokers().stream().findFirst()
                 .orElseThrow(() -> new Unreachable("no broker is running")).brokerId());
     }
 
-    private static UnaryOperator<String> nameCheck(Admin admin, IntSupplier broker) {
+    private static UnaryOperator<String> nameCheck(ClusterAdmin admin, IntSupplier broker) {
         try {
-            String prefix = setting(admin, Admin.BROKER, Integer.toString(broker.getAsInt()), PREFIX);
+            String prefix = setting(admin, AdminConfigs.BROKER, Integer.toString(broker.getAsInt()), PREFIX);
             return topic -> topic.startsWith(prefix) ? null
                     : "Failed jobs are discarded, because the dead-letter topic " + topic + " does not begin with '"
                             + prefix + "'. Choose another name, or set the brokers' " + PREFIX + ".";
@@ -96,8 +95,8 @@ public final class DeadLetterSetup {
         }
     }
 
-    private static String setting(Admin admin, byte type, String name, String key) {
-        return value(admin.configs(type, name, List.of(key)));
+    private static String setting(ClusterAdmin admin, byte type, String name, String key) {
+        return value(admin.configs().of(type, name, List.of(key)));
     }
 
     private static String value(List<DescribeConfigsResponse.Config> onlyOne) {

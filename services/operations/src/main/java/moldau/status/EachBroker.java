@@ -3,23 +3,20 @@ package moldau.status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import moldau.client.Admin;
+import java.util.function.IntFunction;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
-import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
 
 /// Asks several brokers at once, so that one that is silent costs one short wait and hides only its own part.
 public final class EachBroker {
@@ -29,37 +26,37 @@ public final class EachBroker {
     private EachBroker() {}
 
     /// Returns the responses that came in time, by the brokers' ids. Blocks.
-    public static <A extends Response> SortedMap<Integer, A> ask(
-            Admin admin, Map<Integer, ? extends Request> requests, Class<A> type) {
-        Links links = admin.links();
-        var asked = new TreeMap<Integer, CompletableFuture<Response>>();
-        requests.forEach((broker, request) -> unlessSilent(
-                () -> asked.put(broker, links.ask(links.broker(broker), request, Short.MAX_VALUE, TIMEOUT_MS))));
-        long deadlineMs = links.nowMs() + TIMEOUT_MS;
-        var responses = new TreeMap<Integer, A>();
-        asked.forEach((broker, response) ->
-                unlessSilent(() -> responses.put(broker, type.cast(links.await(response, deadlineMs)))));
+    public static <V> SortedMap<Integer, V> ask(
+            ClusterAdmin admin, Collection<Integer> brokers, IntFunction<AdminRequest<V>> requestOf) {
+        var asked = new TreeMap<Integer, CompletableFuture<V>>();
+        for (int broker : brokers) {
+            unlessSilent(() -> asked.put(broker, requestOf.apply(broker).within(TIMEOUT_MS).sendTo(broker)));
+        }
+        long deadlineMs = admin.nowMs() + TIMEOUT_MS;
+        var responses = new TreeMap<Integer, V>();
+        asked.forEach((broker, answer) -> unlessSilent(() -> responses.put(broker, admin.await(answer, deadlineMs))));
         return responses;
     }
 
-    /// Sends DescribeCluster requests, and follows each broker's pages to their end. A broker that falls silent in
-    /// between is left out.
+    /// Asks for what the brokers have observed, and follows each broker's pages to their end. A broker that falls
+    /// silent in between is left out.
     ///
     /// @param next returns the request for the page after a response, or null if that was the last
     /// @throws Refused if the caller lacks a permission
-    public static SortedMap<Integer, List<DescribeClusterResponse>> pages(Admin admin, Collection<Integer> brokers,
-            DescribeClusterRequest first, Function<DescribeClusterResponse, DescribeClusterRequest> next) {
+    public static SortedMap<Integer, List<DescribeClusterResponse>> pages(ClusterAdmin admin,
+            Collection<Integer> brokers, AdminRequest<DescribeClusterResponse> first,
+            Function<DescribeClusterResponse, AdminRequest<DescribeClusterResponse>> next) {
         var pages = new TreeMap<Integer, List<DescribeClusterResponse>>();
-        var open = new TreeMap<Integer, DescribeClusterRequest>();
+        var open = new TreeMap<Integer, AdminRequest<DescribeClusterResponse>>();
         for (int each : brokers) open.put(each, first);
         while (!open.isEmpty()) {
-            var responses = ask(admin, open, DescribeClusterResponse.class);
+            var responses = ask(admin, open.keySet(), open::get);
             pages.keySet().removeIf(each -> open.containsKey(each) && !responses.containsKey(each));
             open.clear();
             responses.forEach((broker, page) -> {
                 Refused.check(page.errorCode(), "what broker " + broker + " has observed", page.errorMessage());
                 pages.computeIfAbsent(broker, _ -> new ArrayList<>()).add(page);
-                if (next.apply(page) instanceof DescribeClusterRequest more) open.put(broker, more);
+                if (next.apply(page) instanceof AdminRequest<DescribeClusterResponse> more) open.put(broker, more);
             });
         }
         return pages;
@@ -69,9 +66,10 @@ public final class EachBroker {
     /// the client's timeout, and keeps each broker's error.
     ///
     /// @param keys null for all settings
-    public static KeyedResults<Integer, List<DescribeConfigsResponse.Config>> settings(Admin admin, List<String> keys) {
-        var brokers = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted().toList();
-        return new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, keys).await();
+    public static KeyedResults<Integer, List<DescribeConfigsResponse.Config>> settings(ClusterAdmin admin,
+            List<String> keys) {
+        var brokers = admin.nodes().describe().brokers().stream().map(each -> each.brokerId()).sorted().toList();
+        return admin.configs().describe(AdminConfigs.BROKER, brokers, keys).await();
     }
 
     private static void unlessSilent(Runnable step) {

@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
-import moldau.client.Groups;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.AdminShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.GroupConversion;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.ShareGroupDescribeResponse;
@@ -23,7 +23,7 @@ import moldau.wire.message.ShareGroupDescribeResponse;
 /// @param offsets the committed offsets, or the start offsets of a share group
 /// @param covered the partitions of the [LagScope], or those that a share group has ever been assigned
 /// @param readers the members whose assignments are partitions; empty for a share group
-public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> offsets,
+public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, Committed> offsets,
         Set<TopicPartition> covered, List<GroupDescription.Member> readers) {
     private static final String SHARE = "share";
 
@@ -34,34 +34,34 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
     }
 
     /// Fetches the committed offsets of a group that is no share group. Blocks.
-    public static GroupPosition of(Admin admin, GroupDescription group) {
+    public static GroupPosition of(ClusterAdmin admin, GroupDescription group) {
         return ofAll(admin, List.of(group)).get(group.group());
     }
 
     /// As [#of(Admin, GroupDescription)], for many groups at once.
-    public static KeyedResults<String, GroupPosition> ofAll(Admin admin, Collection<GroupDescription> groups) {
+    public static KeyedResults<String, GroupPosition> ofAll(ClusterAdmin admin, Collection<GroupDescription> groups) {
         var byName = new LinkedHashMap<String, GroupDescription>();
         for (GroupDescription each : groups) byName.put(each.group(), each);
         var counts = LagScope.partitionCounts(admin, groups.stream().flatMap(each -> readers(each).stream()).toList());
-        return new BulkOffsets(admin.links()).committed(byName.keySet()).map((name, committed) ->
+        return admin.groupOffsets().committed(byName.keySet()).map((name, committed) ->
                 of(ListGroupsResponse.Group.DEFAULT.withGroupId(name), committed, byName.get(name), counts)).await();
     }
 
     /// Fetches the start offsets of a share group. Blocks.
-    public static GroupPosition ofQueue(Admin admin, String name) {
+    public static GroupPosition ofQueue(ClusterAdmin admin, String name) {
         return ofQueue(ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE),
-                admin.groups().shares().offsets(name, null));
+                admin.shareOffsets().offsets(name, null));
     }
 
-    static GroupPosition ofQueue(ListGroupsResponse.Group group, Map<TopicPartition, ShareGroups.Standing> all) {
-        var starts = new TreeMap<TopicPartition, Groups.Committed>();
+    static GroupPosition ofQueue(ListGroupsResponse.Group group, Map<TopicPartition, AdminShareOffsets.Standing> all) {
+        var starts = new TreeMap<TopicPartition, Committed>();
         all.forEach((each, it) -> {
-            if (it.start() >= 0) starts.put(each, new Groups.Committed(it.start(), it.leaderEpoch(), ""));
+            if (it.start() >= 0) starts.put(each, new Committed(it.start(), it.leaderEpoch(), ""));
         });
         return new GroupPosition(group, starts, all.keySet(), List.of());
     }
 
-    static GroupPosition of(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> committed,
+    static GroupPosition of(ListGroupsResponse.Group group, Map<TopicPartition, Committed> committed,
             GroupDescription described, ToIntFunction<String> partitionCounts) {
         List<GroupDescription.Member> readers = readers(described);
         return new GroupPosition(group, committed, LagScope.partitions(readers, partitionCounts), readers);
@@ -104,7 +104,7 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         List<GroupDescription.Member> members = group.members().stream()
                 .map(each -> new GroupDescription.Member(each.memberId(), "", "", each.clientId(), each.clientHost(),
                         GroupDescription.Speaks.UNTOLD, each.memberEpoch(), each.subscribedTopicNames(), "",
-                        List.copyOf(ShareGroups.assigned(each)), List.of()))
+                        List.copyOf(GroupConversion.assigned(each)), List.of()))
                 .toList();
         return new GroupDescription(group.groupId(), GroupDescription.Type.CONSUMER, "share", group.groupState(),
                 group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), members);

@@ -6,11 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import moldau.client.Admin;
 import moldau.client.Consumer;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.wire.message.DescribeClusterRequest;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.wire.message.DescribeClusterResponse;
 
 /// Gathers the lag of all groups, for a caller that polls every ten seconds. A coordinator that computes the lag of its
@@ -67,10 +66,10 @@ public final class GroupSurvey {
     /// Measures all groups once. Blocks.
     ///
     /// @param brokers the ids of the running brokers
-    public AllGroupStats look(Admin admin, List<Integer> brokers) {
-        var request = DescribeClusterRequest.DEFAULT.withLagsAfterGroup("");
-        var pages = EachBroker.pages(admin, brokers, request, each -> each.lagPage() == null
-                || each.lagPage().next() == null ? null : request.withLagsAfterGroup(each.lagPage().next()));
+    public AllGroupStats look(ClusterAdmin admin, List<Integer> brokers) {
+        var observations = admin.observations();
+        var pages = EachBroker.pages(admin, brokers, observations.lags(""), each -> each.lagPage() == null
+                || each.lagPage().next() == null ? null : observations.lags(each.lagPage().next()));
         var byName = new LinkedHashMap<String, GroupStats>();
         boolean isWhole = pages.size() == brokers.size();
         for (var each : pages.values().stream().flatMap(List::stream).map(it -> it.lagPage()).toList()) {
@@ -85,7 +84,7 @@ public final class GroupSurvey {
         return new AllGroupStats(List.copyOf(byName.values()), isWhole && rest.isWhole);
     }
 
-    private AllGroupStats measure(Admin admin, List<Integer> brokers, List<Integer> coordinators) {
+    private AllGroupStats measure(ClusterAdmin admin, List<Integer> brokers, List<Integer> coordinators) {
         var coordinated = CoordinatedGroups.at(admin, coordinators);
         Map<String, GroupPosition> groups = coordinated.positions();
         Map<TopicPartition, Long> ends = LagCount.ends(admin, groups.values());
@@ -109,7 +108,7 @@ public final class GroupSurvey {
         if (was == null || sinceMs <= 0 || sinceMs > AGE_MS_MAX) return UNKNOWN;
         long read = 0;
         for (var each : group.offsets().entrySet()) {
-            Groups.Committed earlier = was.offsets().get(each.getKey());
+            Committed earlier = was.offsets().get(each.getKey());
             if (earlier != null) read += Math.max(0, each.getValue().offset() - earlier.offset());
         }
         return read * 1e3 / sinceMs;

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -72,7 +72,8 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
     }
 
     public static GroupView next(
-            Admin admin, WrittenAt writtenAt, Retention retention, TopicView topics, Outage outage, GroupView before) {
+            ClusterAdmin admin, WrittenAt writtenAt, Retention retention, TopicView topics, Outage outage,
+            GroupView before) {
         var known = new HashMap<String, Row>();
         if (before != null) for (Row each : before.groups) known.put(each.name, each);
         long now = System.currentTimeMillis();

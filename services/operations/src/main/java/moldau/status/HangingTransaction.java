@@ -4,9 +4,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.MetadataResponse;
@@ -26,7 +27,7 @@ public record HangingTransaction(TopicPartition partition, long producerId, long
     /// is open both before and after the coordinators have denied it hangs for certain, however young it is.
     ///
     /// @throws Refused if that cannot be told, because a coordinator is missing or the caller lacks a permission
-    public static List<HangingTransaction> in(Admin admin, Collection<TopicPartition> partitions) {
+    public static List<HangingTransaction> in(ClusterAdmin admin, Collection<TopicPartition> partitions) {
         List<HangingTransaction> unknown = unknownIn(admin, partitions).stream()
                 .filter(each -> !isCopied(admin, each.partition.topic())).toList();
         if (unknown.isEmpty()) return unknown;
@@ -39,28 +40,28 @@ public record HangingTransaction(TopicPartition partition, long producerId, long
         return unknown.stream().filter(stillUnknown::contains).filter(stillOpen::contains).toList();
     }
 
-    private static List<HangingTransaction> unknownIn(Admin admin, Collection<TopicPartition> partitions) {
+    private static List<HangingTransaction> unknownIn(ClusterAdmin admin, Collection<TopicPartition> partitions) {
         return BlockingTransaction.in(admin, partitions).stream().filter(each -> each.coordinated() == null)
                 .map(each -> new HangingTransaction(
                         each.partition(), each.producer().producerId(), each.producer().currentTxnStartOffset()))
                 .toList();
     }
 
-    private static boolean isCopied(Admin admin, String topic) {
-        return admin.configs(Admin.TOPIC, topic, COPYING).stream()
+    private static boolean isCopied(ClusterAdmin admin, String topic) {
+        return admin.configs().of(AdminConfigs.TOPIC, topic, COPYING).stream()
                 .anyMatch(each -> each.value() != null && !each.value().isBlank());
     }
 
     /// The list of transactions silently lacks those of a coordinator that is away or moves.
-    private static List<Integer> coordinatorEpochs(Admin admin) {
-        MetadataResponse.Topic topic = admin.topic(COORDINATORS);
+    private static List<Integer> coordinatorEpochs(ClusterAdmin admin) {
+        MetadataResponse.Topic topic = admin.topics().find(COORDINATORS);
         if (topic == null) return List.of();
         if (topic.partitions().stream().anyMatch(each -> each.leaderId() < 0)) throw incomplete();
         return topic.partitions().stream().map(MetadataResponse.Partition::leaderEpoch).sorted().toList();
     }
 
     /// The list also lacks the ids that the caller may not describe.
-    private static void expectToSeeAllIds(Admin admin) {
+    private static void expectToSeeAllIds(ClusterAdmin admin) {
         try {
             admin.transactions().describe(ANY_ID);
         } catch (Refused e) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 
@@ -32,7 +32,8 @@ public final class LagAges {
     /// Notes a poll's end offsets, and reads what [#timed] needs for these lags. Blocks.
     ///
     /// @param brokers the ids of the brokers that respond
-    public void learn(Admin admin, Map<TopicPartition, Long> ends, Stream<PartitionLag> lags, List<Integer> brokers) {
+    public void learn(ClusterAdmin admin, Map<TopicPartition, Long> ends, Stream<PartitionLag> lags,
+            List<Integer> brokers) {
         long nowMs = System.currentTimeMillis();
         if (nowMs < pollsMs[0] || nowMs - pollsMs[0] > PAUSE_MS) trails.clear();
         push(pollsMs, nowMs);

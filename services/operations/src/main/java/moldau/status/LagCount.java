@@ -10,9 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.wire.message.MetadataResponse;
 
 /// Computes a group's lag, so that commands, console, metrics and warnings share one definition.
@@ -30,22 +31,22 @@ public final class LagCount {
     private LagCount() {}
 
     /// Returns the lag of one group in each of its partitions.
-    public static List<PartitionLag> of(Admin admin, GroupPosition group) {
+    public static List<PartitionLag> of(ClusterAdmin admin, GroupPosition group) {
         return of(admin, group, ends(admin, List.of(group)));
     }
 
     /// @param ends the end offsets of the partitions whose leaders respond
-    public static List<PartitionLag> of(Admin admin, GroupPosition group, Map<TopicPartition, Long> ends) {
+    public static List<PartitionLag> of(ClusterAdmin admin, GroupPosition group, Map<TopicPartition, Long> ends) {
         return of(admin, List.of(group), ends).get(group.name());
     }
 
     /// Returns the lags by the groups' names, in the order of `groups`.
     public static Map<String, List<PartitionLag>> of(
-            Admin admin, Collection<GroupPosition> groups, Map<TopicPartition, Long> givenEnds) {
+            ClusterAdmin admin, Collection<GroupPosition> groups, Map<TopicPartition, Long> givenEnds) {
         Map<TopicPartition, Long> ends = notOlderThanOffsets(admin, groups, givenEnds);
         var behind = new HashSet<TopicPartition>();
         for (GroupPosition group : groups) behind.addAll(behind(group, ends));
-        Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, behind, Admin.EARLIEST);
+        Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, behind, AdminOffsets.EARLIEST);
         MemberFetches fetches = fetches(admin, groups, starts, ends);
         var lags = new LinkedHashMap<String, List<PartitionLag>>();
         var ofQueues = new LinkedHashMap<String, List<PartitionLag>>();
@@ -59,7 +60,7 @@ public final class LagCount {
 
     /// The caller may have read an end before the group committed, so only a newer end shows that an offset is wrong.
     private static Map<TopicPartition, Long> notOlderThanOffsets(
-            Admin admin, Collection<GroupPosition> groups, Map<TopicPartition, Long> ends) {
+            ClusterAdmin admin, Collection<GroupPosition> groups, Map<TopicPartition, Long> ends) {
         var passed = new HashSet<TopicPartition>();
         for (GroupPosition group : groups) {
             group.offsets().forEach((at, it) -> {
@@ -69,7 +70,7 @@ public final class LagCount {
         if (passed.isEmpty()) return ends;
         var newer = new HashMap<>(ends);
         newer.keySet().removeAll(passed);
-        newer.putAll(LeaderOffsets.of(admin, passed, Admin.LATEST));
+        newer.putAll(LeaderOffsets.of(admin, passed, AdminOffsets.LATEST));
         return newer;
     }
 
@@ -78,7 +79,7 @@ public final class LagCount {
     }
 
     /// Asks the leaders of the partitions that have records and a member, but no commit.
-    private static MemberFetches fetches(Admin admin, Collection<GroupPosition> groups,
+    private static MemberFetches fetches(ClusterAdmin admin, Collection<GroupPosition> groups,
             Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         var members = new HashMap<String, List<GroupDescription.Member>>();
         var wanted = new HashSet<TopicPartition>();
@@ -91,7 +92,7 @@ public final class LagCount {
         }
         if (wanted.isEmpty()) return MemberFetches.NONE;
         List<String> topics = wanted.stream().map(TopicPartition::topic).distinct().toList();
-        List<Integer> leaders = admin.links().metadata(topics, false).topics().stream()
+        List<Integer> leaders = admin.topics().withBrokers(topics).topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(each -> wanted.contains(new TopicPartition(topic.name(), each.partitionIndex()))))
                 .map(MetadataResponse.Partition::leaderId).filter(each -> each >= 0).distinct().toList();
@@ -109,21 +110,21 @@ public final class LagCount {
     }
 
     /// Turns the result of [#byOffsets] into the lag of a share group.
-    public static List<PartitionLag> ofQueue(Admin admin, String group, List<PartitionLag> ofLog) {
+    public static List<PartitionLag> ofQueue(ClusterAdmin admin, String group, List<PartitionLag> ofLog) {
         return QueueLags.of(admin, Map.of(group, ofLog)).get(group);
     }
 
     /// Returns the end offsets of all partitions that have a leader, in the topics that the groups read.
-    static Map<TopicPartition, Long> ends(Admin admin, Collection<GroupPosition> groups) {
+    static Map<TopicPartition, Long> ends(ClusterAdmin admin, Collection<GroupPosition> groups) {
         var topics = new TreeSet<String>();
         for (GroupPosition group : groups) for (TopicPartition each : group.partitions()) topics.add(each.topic());
         if (topics.isEmpty()) return Map.of();
         var led = new ArrayList<TopicPartition>();
-        for (MetadataResponse.Topic topic : admin.links().metadata(List.copyOf(topics), false).topics()) {
+        for (MetadataResponse.Topic topic : admin.topics().withBrokers(List.copyOf(topics)).topics()) {
             for (MetadataResponse.Partition each : topic.partitions()) {
                 if (each.leaderId() >= 0) led.add(new TopicPartition(topic.name(), each.partitionIndex()));
             }
         }
-        return LeaderOffsets.of(admin, led, Admin.LATEST);
+        return LeaderOffsets.of(admin, led, AdminOffsets.LATEST);
     }
 }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.TopicPartition;
 
 /// The partitions that count for a group's lag besides those with a committed offset: all of each topic that a member
@@ -51,11 +51,11 @@ public final class LagScope {
     }
 
     /// Looks up the members' topics with one request. Blocks.
-    static ToIntFunction<String> partitionCounts(Admin admin, Collection<Member> members) {
+    static ToIntFunction<String> partitionCounts(ClusterAdmin admin, Collection<Member> members) {
         Set<String> topics = topics(members);
         Map<String, Integer> counts = new HashMap<>();
         if (!topics.isEmpty()) {
-            admin.links().metadata(List.copyOf(topics), false).topics()
+            admin.topics().withBrokers(List.copyOf(topics)).topics()
                     .forEach(each -> counts.put(each.name(), each.partitions().size()));
         }
         return topic -> counts.getOrDefault(topic, 0);

@@ -7,18 +7,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 
 /// Extends lags in records with the time lag, and with the time left until retention deletes unread records.
 public record LagTimes(WrittenAt writtenAt, Retention retention) {
     /// Reads the records and the settings that [#added] needs for these lags. Blocks.
-    public void learn(Admin admin, Stream<PartitionLag> lags, List<Integer> brokers) {
+    public void learn(ClusterAdmin admin, Stream<PartitionLag> lags, List<Integer> brokers) {
         learn(admin, lags, _ -> true, brokers);
     }
 
     /// @param isRead chooses the lags whose first records are read
-    void learn(Admin admin, Stream<PartitionLag> lags, Predicate<PartitionLag> isRead, List<Integer> brokers) {
+    void learn(ClusterAdmin admin, Stream<PartitionLag> lags, Predicate<PartitionLag> isRead, List<Integer> brokers) {
         retention.learn(admin, learnRecords(lags, isRead), brokers);
     }
 

@@ -3,7 +3,7 @@ package moldau.status;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.net.Wait;
@@ -18,15 +18,15 @@ public final class LeaderOffsets {
 
     /// Returns the offsets of those partitions whose leaders respond. Blocks.
     ///
-    /// @param which [Admin#EARLIEST] or [Admin#LATEST]
-    public static Map<TopicPartition, Long> of(Admin admin, Collection<TopicPartition> partitions, long which) {
+    /// @param which [AdminOffsets#EARLIEST] or [AdminOffsets#LATEST]
+    public static Map<TopicPartition, Long> of(ClusterAdmin admin, Collection<TopicPartition> partitions, long which) {
         var found = new HashMap<TopicPartition, Long>();
         var left = new HashMap<TopicPartition, Long>();
         for (TopicPartition each : partitions) left.put(each, which);
-        Wait wait = Wait.on(admin.links()).upTo(RETRY_MS);
+        Wait wait = admin.waiting().upTo(RETRY_MS);
         while (!left.isEmpty()) {
             try {
-                admin.offsetsAtOnce(left, (byte) 0).forEach((each, at) -> found.put(each, at.offset()));
+                admin.offsets().ofReadyLeaders(left, (byte) 0).forEach((each, at) -> found.put(each, at.offset()));
             } catch (Unreachable e) {
                 // A leader has left the cluster since the metadata was read.
                 if (e.isInterruption()) throw e;

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import moldau.client.Admin;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.TopicPartition;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse.Client;
@@ -65,7 +65,7 @@ public final class MemberFetches {
     /// @param members by their groups
     /// @param topics empty for all
     /// @param atAnyHost whether to include clients with the same ids at other addresses
-    public static MemberFetches ask(Admin admin, Collection<Integer> brokers, Map<String, List<Member>> members,
+    public static MemberFetches ask(ClusterAdmin admin, Collection<Integer> brokers, Map<String, List<Member>> members,
             Collection<String> topics, boolean atAnyHost) {
         List<Member> all = members.values().stream().flatMap(List::stream).toList();
         if (all.isEmpty()) return NONE;

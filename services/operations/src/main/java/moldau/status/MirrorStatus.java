@@ -12,15 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import moldau.base.Endpoint;
-import moldau.client.Admin;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
-import moldau.wire.message.Response;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
@@ -39,9 +37,9 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
     private static final int ANSWER_MS = 3_000;
 
     /// Returns the cluster-wide broker settings of all mirrors. A secret has an empty value.
-    public static Map<String, String> settings(Admin admin) {
+    public static Map<String, String> settings(ClusterAdmin admin) {
         var settings = new TreeMap<String, String>();
-        for (DescribeConfigsResponse.Config each : admin.configs(Admin.BROKER, "", null)) {
+        for (DescribeConfigsResponse.Config each : admin.configs().of(AdminConfigs.BROKER, "", null)) {
             if (!each.name().startsWith(MirrorDefinition.PREFIX)) continue;
             settings.put(each.name(), each.value() == null ? "" : each.value());
         }
@@ -49,10 +47,10 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
     }
 
     /// Returns the status of every mirror, by name.
-    public static List<MirrorStatus> all(Admin admin) {
+    public static List<MirrorStatus> all(ClusterAdmin admin) {
         SortedMap<String, MirrorDefinition> mirrors = MirrorDefinition.all(settings(admin));
         if (mirrors.isEmpty()) return List.of();
-        List<MetadataResponse.Topic> topics = admin.topics();
+        List<MetadataResponse.Topic> topics = admin.topics().list();
         Map<String, String> mirrorOf = topicSetting(admin, topics, TopicMirror.NAME);
         Map<Integer, MirrorReport> reports = reports(admin);
         return mirrors.values().stream().map(mirror -> of(mirror, reports,
@@ -60,28 +58,25 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
     }
 
     /// Returns one setting of each of the topics that has it.
-    public static Map<String, String> topicSetting(Admin admin, List<MetadataResponse.Topic> topics, String key) {
+    public static Map<String, String> topicSetting(ClusterAdmin admin, List<MetadataResponse.Topic> topics,
+            String key) {
         var found = new TreeMap<String, String>();
         List<String> names = topics.stream().map(MetadataResponse.Topic::name).toList();
-        var described = new BulkConfigs(admin.links()).describe(Admin.TOPIC, names, List.of(key)).await().accepted();
+        var described = admin.configs().describe(AdminConfigs.TOPIC, names, List.of(key)).await().accepted();
         described.forEach((topic, settings) -> settings.stream()
                 .filter(each -> each.value() != null && !each.value().isEmpty())
                 .forEach(each -> found.put(topic, each.value())));
         return found;
     }
 
-    private static Map<Integer, MirrorReport> reports(Admin admin) {
-        var asked = new TreeMap<Integer, CompletableFuture<Response>>();
-        for (MetadataResponse.Broker each : admin.links().metadata(List.of(), false).brokers()) {
-            asked.put(each.nodeId(), admin.links().ask(new Endpoint(each.host(), each.port()),
-                    MirrorReport.request(each.nodeId()), Short.MAX_VALUE, ANSWER_MS));
-        }
+    private static Map<Integer, MirrorReport> reports(ClusterAdmin admin) {
+        var asked = new TreeMap<Integer, CompletableFuture<MirrorReport>>();
+        admin.nodes().addresses().forEach((broker, at) ->
+                asked.put(broker, admin.observations().mirrors(broker).within(ANSWER_MS).sendTo(at)));
         var reports = new TreeMap<Integer, MirrorReport>();
         asked.forEach((broker, answer) -> {
             try {
-                var result = ((DescribeConfigsResponse) admin.links().await(answer)).results().getFirst();
-                Refused.check(result.errorCode(), "broker " + broker, result.errorMessage());
-                reports.put(broker, MirrorReport.decode(result.configs()));
+                reports.put(broker, admin.await(answer));
             } catch (Unreachable _) {
                 // The broker's partitions are listed as unknown.
             }
@@ -119,13 +114,13 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
     /// Moves a mirror to another phase.
     ///
     /// @throws Refused if it cannot go there, or has moved since `from` was read
-    public static void move(Admin admin, MirrorDefinition from, MirrorPhase to) {
+    public static void move(ClusterAdmin admin, MirrorDefinition from, MirrorPhase to) {
         // Also clear the operator's acceptance of state that is not mirrored, which is valid for one promotion only.
-        admin.alterConfigs(Admin.BROKER, "", List.of(
-                new Admin.ConfigOp(
-                        MirrorDefinition.key(from.name(), MirrorDefinition.STATE), Admin.ConfigOp.SET, from.next(to)),
-                new Admin.ConfigOp(MirrorDefinition.key(from.name(), MirrorDefinition.ACCEPTS_LEFT_OUT),
-                        Admin.ConfigOp.DELETE, null)));
+        admin.configs().alter(AdminConfigs.BROKER, "", List.of(
+                new ConfigOp(
+                        MirrorDefinition.key(from.name(), MirrorDefinition.STATE), ConfigOp.SET, from.next(to)),
+                new ConfigOp(MirrorDefinition.key(from.name(), MirrorDefinition.ACCEPTS_LEFT_OUT),
+                        ConfigOp.DELETE, null)));
     }
 
     public List<MirrorProgress> stopped() {

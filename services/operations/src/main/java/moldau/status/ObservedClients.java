@@ -3,8 +3,7 @@ package moldau.status;
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import moldau.client.Admin;
-import moldau.wire.message.DescribeClusterRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.DescribeClusterRequest.ClientQuery;
 import moldau.wire.message.DescribeClusterResponse.ClientPage;
 
@@ -18,11 +17,10 @@ public record ObservedClients(SortedMap<Integer, ClientPage> byBroker, SortedMap
     public static final String SILENT = "does not respond";
 
     /// Blocks.
-    public static ObservedClients ask(Admin admin, Collection<Integer> brokers, ClientQuery query) {
-        var request = DescribeClusterRequest.DEFAULT.withClientQuery(query);
-        var pages = EachBroker.pages(admin, brokers, request, each ->
+    public static ObservedClients ask(ClusterAdmin admin, Collection<Integer> brokers, ClientQuery query) {
+        var pages = EachBroker.pages(admin, brokers, admin.observations().clients(query), each ->
                 each.clientPage() == null || each.clientPage().next() < 0 ? null
-                        : request.withClientQuery(query.withAfter(each.clientPage().next())));
+                        : admin.observations().clients(query.withAfter(each.clientPage().next())));
         var found = new ObservedClients(new TreeMap<>(), new TreeMap<>());
         for (int broker : brokers) {
             ClientPage last = pages.containsKey(broker) ? pages.get(broker).getLast().clientPage() : null;

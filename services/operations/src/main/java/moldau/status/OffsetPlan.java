@@ -12,14 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import moldau.base.Saturating;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkOffsets;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.client.engine.admin.KeyedResults;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.stored.TimeLookup;
 
 /// A reset of one group's offsets: where the group is, and where it would go. Nothing changes before [#apply]. No new
 /// offset lies outside its partition's log. Every method may block.
@@ -45,22 +44,22 @@ public final class OffsetPlan {
         record Current() implements Target {}
     }
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final String group;
     private final boolean isShared;
     private final SortedMap<TopicPartition, Long> planned = new TreeMap<>();
     private final SortedSet<TopicPartition> withoutRecordAtTime = new TreeSet<>();
-    private final Supplier<Map<TopicPartition, Groups.Committed>> committed;
+    private final Supplier<Map<TopicPartition, Committed>> committed;
     private final SortedSet<TopicPartition> stored = new TreeSet<>();
     private SortedMap<TopicPartition, Long> current;
 
     /// @param isShared whether it is a share group
-    public OffsetPlan(Admin admin, String group, boolean isShared) {
+    public OffsetPlan(ClusterAdmin admin, String group, boolean isShared) {
         this(admin, group, isShared, () -> committed(admin, List.of(group), isShared).get(group));
     }
 
     private OffsetPlan(
-            Admin admin, String group, boolean isShared, Supplier<Map<TopicPartition, Groups.Committed>> committed) {
+            ClusterAdmin admin, String group, boolean isShared, Supplier<Map<TopicPartition, Committed>> committed) {
         this.committed = committed;
         this.admin = admin;
         this.group = group;
@@ -69,22 +68,22 @@ public final class OffsetPlan {
 
     /// Creates a plan after looking up whether the group is a share group. A group that does not exist yet becomes a
     /// consumer group.
-    public static OffsetPlan of(Admin admin, String group) {
-        return new OffsetPlan(admin, group, admin.groups().shares().find(group) != null);
+    public static OffsetPlan of(ClusterAdmin admin, String group) {
+        return new OffsetPlan(admin, group, admin.groups().findShare(group) != null);
     }
 
     /// Creates a plan for each of many groups, and reads their offsets together.
-    public static Map<String, OffsetPlan> ofAll(Admin admin, Collection<String> groups, boolean isShared) {
+    public static Map<String, OffsetPlan> ofAll(ClusterAdmin admin, Collection<String> groups, boolean isShared) {
         var committed = committed(admin, groups, isShared);
         var plans = new LinkedHashMap<String, OffsetPlan>();
         for (String each : groups) plans.put(each, new OffsetPlan(admin, each, isShared, () -> committed.get(each)));
         return plans;
     }
 
-    private static KeyedResults<String, SortedMap<TopicPartition, Groups.Committed>> committed(
-            Admin admin, Collection<String> groups, boolean isShared) {
-        return isShared ? new BulkShareOffsets(admin.links()).starts(groups).await()
-                : new BulkOffsets(admin.links()).stored(groups).await();
+    private static KeyedResults<String, SortedMap<TopicPartition, Committed>> committed(
+            ClusterAdmin admin, Collection<String> groups, boolean isShared) {
+        return isShared ? admin.shareOffsets().starts(groups).await()
+                : admin.groupOffsets().stored(groups).await();
     }
 
     public boolean isShared() {
@@ -126,12 +125,13 @@ public final class OffsetPlan {
 
     /// Plans the targets of many groups, and looks up each partition once. If one group's target in a partition is a
     /// time, all groups must have that target there.
-    public static void moveAll(Admin admin, Map<OffsetPlan, ? extends Map<TopicPartition, ? extends Target>> moves) {
+    public static void moveAll(ClusterAdmin admin,
+            Map<OffsetPlan, ? extends Map<TopicPartition, ? extends Target>> moves) {
         var targets = new TreeMap<TopicPartition, Target>();
         moves.values().forEach(targets::putAll);
-        Map<TopicPartition, Long> starts = admin.offsets(targets.keySet(), Admin.EARLIEST);
+        Map<TopicPartition, Long> starts = admin.offsets().at(targets.keySet(), AdminOffsets.EARLIEST);
         // The ends are read before the times, so that a record which arrives in between is not skipped.
-        Map<TopicPartition, Long> ends = admin.offsets(targets.keySet(), Admin.LATEST);
+        Map<TopicPartition, Long> ends = admin.offsets().at(targets.keySet(), AdminOffsets.LATEST);
         var times = new TreeMap<TopicPartition, Long>();
         targets.forEach((each, target) -> {
             // To a broker, a negative timestamp is a code, such as the one for the end of the log.
@@ -182,14 +182,14 @@ public final class OffsetPlan {
     }
 
     /// Sets the new offsets of many groups at once, and then throws the first refusal.
-    public static void applyAll(Admin admin, Collection<OffsetPlan> plans) {
+    public static void applyAll(ClusterAdmin admin, Collection<OffsetPlan> plans) {
         var commits = new TreeMap<String, Map<TopicPartition, Long>>();
         var starts = new TreeMap<String, Map<TopicPartition, Long>>();
         for (OffsetPlan each : plans) {
             if (!each.planned.isEmpty()) (each.isShared ? starts : commits).put(each.group, each.planned);
         }
-        new BulkOffsets(admin.links()).commit(commits).await().all();
-        for (var refusals : new BulkShareOffsets(admin.links()).alterOffsets(starts).await().all().values()) {
+        admin.groupOffsets().commit(commits).await().all();
+        for (var refusals : admin.shareOffsets().alter(starts).await().all().values()) {
             for (Refused each : refusals.values()) throw each;
         }
     }

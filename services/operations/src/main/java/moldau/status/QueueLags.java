@@ -11,13 +11,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
@@ -27,8 +26,8 @@ final class QueueLags {
     private static final String RESET = "share.auto.offset.reset";
     private static final String BY_DURATION = "by_duration:";
 
-    private final Admin admin;
-    private final KeyedResults<String, SortedMap<TopicPartition, ShareGroups.Standing>> unfinished;
+    private final ClusterAdmin admin;
+    private final KeyedResults<String, SortedMap<TopicPartition, AdminShareOffsets.Standing>> unfinished;
     private final KeyedResults<String, Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>> due;
     /// The partitions in which each group has records to read, but no start offset.
     private final Map<String, List<TopicPartition>> unstarted;
@@ -37,20 +36,20 @@ final class QueueLags {
     /// Groups with the same `by_duration` share one lookup.
     private final Map<String, Map<TopicPartition, Long>> offsetsByReset = new HashMap<>();
 
-    private QueueLags(Admin admin, Map<String, List<PartitionLag>> ofLogs) {
+    private QueueLags(ClusterAdmin admin, Map<String, List<PartitionLag>> ofLogs) {
         this.admin = admin;
         Map<String, List<TopicPartition>> behind = partitions(ofLogs, each -> each.records() > 0);
-        var offsets = new BulkShareOffsets(admin.links());
+        var offsets = admin.shareOffsets();
         unfinished = offsets.offsets(behind.keySet(), behind::get).await();
         due = offsets.dueJobs(behind).await();
         unstarted = partitions(ofLogs, each -> each.records() > 0 && each.offset() < 0);
-        new BulkConfigs(admin.links()).describe(Admin.GROUP, unstarted.keySet(), List.of(RESET)).await().successes()
+        admin.configs().describe(AdminConfigs.GROUP, unstarted.keySet(), List.of(RESET)).await().successes()
                 .forEach((group, configs) ->
                         configs.forEach(each -> resets.put(group, each.value().strip().toLowerCase(Locale.ROOT))));
     }
 
     /// Turns the results of [LagCount#byOffsets] into the lags of share groups. Blocks.
-    static Map<String, List<PartitionLag>> of(Admin admin, Map<String, List<PartitionLag>> ofLogs) {
+    static Map<String, List<PartitionLag>> of(ClusterAdmin admin, Map<String, List<PartitionLag>> ofLogs) {
         var lags = new LinkedHashMap<>(ofLogs);
         lags.replaceAll(new QueueLags(admin, ofLogs)::ofGroup);
         return lags;
@@ -91,11 +90,11 @@ final class QueueLags {
         long backMs = TimeUnit.MILLISECONDS.convert(Duration.parse(reset.substring(BY_DURATION.length())));
         List<TopicPartition> partitions = unstarted.keySet().stream().filter(each -> reset.equals(resets.get(each)))
                 .flatMap(each -> unstarted.get(each).stream()).toList();
-        return admin.offsets(partitions, Math.max(0, System.currentTimeMillis() - backMs));
+        return admin.offsets().at(partitions, Math.max(0, System.currentTimeMillis() - backMs));
     }
 
     private static PartitionLag ofQueue(
-            PartitionLag lag, ShareGroups.Standing unfinished, DescribeShareGroupOffsetsResponse.Partition due) {
+            PartitionLag lag, AdminShareOffsets.Standing unfinished, DescribeShareGroupOffsetsResponse.Partition due) {
         boolean hasFailed = unfinished == null || due != null && due.errorCode() != Errors.NONE;
         if (hasFailed) return counted(lag, UNKNOWN, 0, UNKNOWN);
         if (due != null && due.dueJobs() >= 0) return counted(lag, due.dueJobs(), due.waitingJobs(), due.oldestDueMs());

@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.MetadataResponse;
 
 /// Which brokers hold and lead each partition at one moment.
@@ -19,8 +18,8 @@ public record ReplicaCensus(
         Map<TopicPartition, List<Integer>> replicas, Map<TopicPartition, Integer> leaders, List<Integer> brokers) {
 
     /// Reads the cluster's metadata. Blocks.
-    public static ReplicaCensus of(Admin admin) {
-        MetadataResponse now = admin.links().metadata(null, false);
+    public static ReplicaCensus of(ClusterAdmin admin) {
+        MetadataResponse now = admin.topics().withBrokers(null);
         var replicas = new TreeMap<TopicPartition, List<Integer>>();
         var leaders = new TreeMap<TopicPartition, Integer>();
         for (MetadataResponse.Topic topic : now.topics()) {
@@ -47,11 +46,11 @@ public record ReplicaCensus(
 
     /// Returns the size of each replica of these partitions, by broker. A partition that no broker reports is left out.
     /// Blocks.
-    public static Map<TopicPartition, Map<Integer, Long>> sizes(Admin admin, Set<TopicPartition> wanted) {
+    public static Map<TopicPartition, Map<Integer, Long>> sizes(ClusterAdmin admin, Set<TopicPartition> wanted) {
         var sizes = new HashMap<TopicPartition, Map<Integer, Long>>();
         if (wanted.isEmpty()) return sizes;
-        var brokers = admin.links().metadata(List.of(), false).brokers().stream().map(each -> each.nodeId()).toList();
-        var logDirs = new BulkLogDirs(admin.links()).describe(brokers).await();
+        var brokers = admin.nodes().metadata().brokers().stream().map(each -> each.nodeId()).toList();
+        var logDirs = admin.logDirs().describe(brokers).await();
         for (int broker : brokers) {
             for (var dir : logDirs.get(broker)) {
                 for (var topic : dir.topics()) {

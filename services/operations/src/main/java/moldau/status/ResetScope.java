@@ -3,9 +3,8 @@ package moldau.status;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.OffsetPlan.Target;
 
 /// The partitions that a reset of offsets applies to. `moldau group reset` and the console both choose them here.
@@ -17,10 +16,10 @@ public record ResetScope(List<String> topics, List<Integer> numbers) {
     ///
     /// @param committed the partitions in which the group has offsets
     /// @throws IllegalArgumentException if the choice is ambiguous, or names what cannot be reset
-    public Set<TopicPartition> partitions(Admin admin, Set<TopicPartition> committed, Target target) {
+    public Set<TopicPartition> partitions(ClusterAdmin admin, Set<TopicPartition> committed, Target target) {
         if (topics.isEmpty() && (numbers.isEmpty() || committed.isEmpty())) return committed;
         var chosen = new TreeSet<TopicPartition>();
-        if (numbers.isEmpty()) chosen.addAll(new BulkTopics(admin.links()).allPartitions(topics));
+        if (numbers.isEmpty()) chosen.addAll(admin.topics().allPartitions(topics));
         else chosen.addAll(numbered(admin, onlyTopic(committed)));
         return target instanceof Target.Shift ? withOffsets(chosen, committed) : chosen;
     }
@@ -31,8 +30,8 @@ public record ResetScope(List<String> topics, List<Integer> numbers) {
         throw new IllegalArgumentException("name the partition's topic, which is one of " + String.join(", ", names));
     }
 
-    private List<TopicPartition> numbered(Admin admin, String topic) {
-        int count = admin.partitions(topic).size();
+    private List<TopicPartition> numbered(ClusterAdmin admin, String topic) {
+        int count = admin.topics().partitions(topic).size();
         for (int each : numbers) {
             if (each >= 0 && each < count) continue;
             throw new IllegalArgumentException(topic + " has no partition " + each + ": its last is " + (count - 1));

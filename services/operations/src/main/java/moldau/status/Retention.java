@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -50,7 +52,7 @@ public final class Retention {
     /// recently.
     ///
     /// @param brokers the ids of the brokers to ask for sizes
-    synchronized void learn(Admin admin, Set<TopicPartition> behind, List<Integer> brokers) {
+    synchronized void learn(ClusterAdmin admin, Set<TopicPartition> behind, List<Integer> brokers) {
         var topics = new TreeSet<String>();
         for (TopicPartition each : behind) topics.add(each.topic());
         if (rules.keySet().containsAll(topics) && System.nanoTime() - readNanos < FRESH_NANOS) return;
@@ -66,7 +68,7 @@ public final class Retention {
         var bounded = new ArrayList<TopicPartition>();
         for (TopicPartition each : behind) if (found.get(each.topic()).bytes >= 0) bounded.add(each);
         if (bounded.isEmpty()) return;
-        starts.putAll(LeaderOffsets.of(admin, bounded, Admin.EARLIEST));
+        starts.putAll(LeaderOffsets.of(admin, bounded, AdminOffsets.EARLIEST));
         var logDirs = TopicView.logDirs(admin, brokers);
         for (int broker : brokers) {
             for (DescribeLogDirsResponse.LogDir dir : logDirs.get(broker)) {
@@ -81,9 +83,9 @@ public final class Retention {
     }
 
     /// Returns the topics' retention settings, or none if a topic is unknown or the caller is not authorized.
-    private static Map<String, List<DescribeConfigsResponse.Config>> configs(Admin admin, List<String> topics) {
+    private static Map<String, List<DescribeConfigsResponse.Config>> configs(ClusterAdmin admin, List<String> topics) {
         try {
-            return admin.configs(Admin.TOPIC, topics, KEYS);
+            return admin.configs().ofEach(AdminConfigs.TOPIC, topics, KEYS);
         } catch (Refused e) {
             if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED || e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 return Map.of();

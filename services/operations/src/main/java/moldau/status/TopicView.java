@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -41,16 +41,16 @@ public record TopicView(
     }
 
     /// Returns what one broker's metadata says: names, leaders and replicas, but no offsets or sizes.
-    public static TopicView outline(Admin admin) {
-        DescribeClusterResponse all = admin.registeredBrokers();
+    public static TopicView outline(ClusterAdmin admin) {
+        DescribeClusterResponse all = admin.nodes().registeredBrokers();
         var cluster = all.withBrokers(all.brokers().stream().filter(each -> !each.isFenced()).toList());
         var away = all.brokers().stream().filter(DescribeClusterResponse.Broker::isFenced).toList();
-        return new TopicView(System.currentTimeMillis(), cluster, away, admin.topics(), Map.of(), Map.of(),
+        return new TopicView(System.currentTimeMillis(), cluster, away, admin.topics().list(), Map.of(), Map.of(),
                 TopicTraffic.NONE, false);
     }
 
     /// @param quickAdmin for the requests that a broker answers from its own metadata
-    public static TopicView next(Admin admin, Admin quickAdmin, Outage outage, TopicView before) {
+    public static TopicView next(ClusterAdmin admin, ClusterAdmin quickAdmin, Outage outage, TopicView before) {
         TopicView outline = outline(quickAdmin);
         DescribeClusterResponse cluster = outline.cluster;
         List<MetadataResponse.Topic> topics = outline.topics;
@@ -61,7 +61,7 @@ public record TopicView(
                     before.atMs, cluster, outline.away, topics, before.ends, before.sizes, before.traffic, false);
         }
         List<TopicPartition> led = led(topics, outage);
-        Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, led, Admin.LATEST);
+        Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, led, AdminOffsets.LATEST);
         long now = System.currentTimeMillis();
         boolean isOld = before == null || !before.isWhole() || now / BYTES_EVERY_MS != before.atMs / BYTES_EVERY_MS;
         Map<String, Size> sizes =
@@ -109,7 +109,8 @@ public record TopicView(
     }
 
     /// Returns each topic's size, counting only the leaders' replicas.
-    private static Map<String, Size> sizes(Admin admin, List<Integer> brokers, List<MetadataResponse.Topic> topics) {
+    private static Map<String, Size> sizes(ClusterAdmin admin, List<Integer> brokers,
+            List<MetadataResponse.Topic> topics) {
         var leaders = new HashMap<TopicPartition, Integer>();
         for (MetadataResponse.Topic topic : topics) {
             for (MetadataResponse.Partition each : topic.partitions()) {
@@ -141,8 +142,9 @@ public record TopicView(
 
     /// Returns the log directories of each broker. It has none if it does not respond, or if the caller may not
     /// describe the cluster.
-    public static Map<Integer, List<DescribeLogDirsResponse.LogDir>> logDirs(Admin admin, Collection<Integer> brokers) {
-        var results = new BulkLogDirs(admin.links()).describe(brokers).await();
+    public static Map<Integer, List<DescribeLogDirsResponse.LogDir>> logDirs(ClusterAdmin admin,
+            Collection<Integer> brokers) {
+        var results = admin.logDirs().describe(brokers).await();
         var found = new HashMap<>(results.successes());
         results.failures().forEach((broker, why) -> {
             if (why instanceof Refused it && it.code() != Errors.CLUSTER_AUTHORIZATION_FAILED) throw it;

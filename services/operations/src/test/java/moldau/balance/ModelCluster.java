@@ -9,8 +9,8 @@ import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.ClusterLayout.Presence;
 import moldau.balance.plan.PlannedMove;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 
 /// A cluster reduced to sizes and rates, so that hours pass in milliseconds. It has retention, disks that fill,
@@ -236,10 +236,10 @@ final class ModelCluster {
         for (var change : resource.configs()) {
             var entries = new ArrayList<>(ThrottleSettings.entries(its.get(change.name())));
             entries.removeAll(ThrottleSettings.entries(change.value()));
-            if (change.configOperation() == Admin.ConfigOp.APPEND) entries.add(change.value());
+            if (change.configOperation() == ConfigOp.APPEND) entries.add(change.value());
             switch (change.configOperation()) {
-                case Admin.ConfigOp.SET -> its.put(change.name(), change.value());
-                case Admin.ConfigOp.DELETE -> its.remove(change.name());
+                case ConfigOp.SET -> its.put(change.name(), change.value());
+                case ConfigOp.DELETE -> its.remove(change.name());
                 default -> its.put(change.name(), String.join(",", entries));
             }
         }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -31,7 +33,7 @@ class QueueSurveyTest {
     private Response answer(Request request) {
         return switch (request) {
             case ListConfigResourcesRequest _ -> ListConfigResourcesResponse.DEFAULT.withConfigResources(
-                    List.of(new ListConfigResourcesResponse.ConfigResource("workers", Admin.GROUP)));
+                    List.of(new ListConfigResourcesResponse.ConfigResource("workers", AdminConfigs.GROUP)));
             case DescribeConfigsRequest _ -> DescribeConfigsResponse.DEFAULT.withResults(List.of(
                     DescribeConfigsResponse.Resource.DEFAULT.withResourceName("workers").withErrorCode(settingsError)
                             .withConfigs(settings.entrySet().stream().map(each -> DescribeConfigsResponse.Config.DEFAULT
@@ -45,9 +47,16 @@ class QueueSurveyTest {
     }
 
     private List<String> guarded() {
-        var survey = new QueueSurvey((_, request) -> CompletableFuture.completedFuture(answer(request)),
-                new Endpoint("localhost", 1));
-        return ALL.stream().filter(survey.take().join()).toList();
+        var route = new BrokerRoute() {
+            @Override
+            public <V> CompletableFuture<V> ask(Endpoint broker, AdminRequest<V> request) {
+                return request.sendBy(it -> CompletableFuture.completedFuture(answer(it)));
+            }
+        };
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", "localhost:1"))) {
+            var survey = new QueueSurvey(admin, route, new Endpoint("localhost", 1));
+            return ALL.stream().filter(survey.take().join()).toList();
+        }
     }
 
     @Test

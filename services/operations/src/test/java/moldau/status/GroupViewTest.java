@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.Committed;
 import moldau.wire.message.ListGroupsResponse;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +27,8 @@ class GroupViewTest {
 
     /// The lag in records and in time of a group that stands at offset 0 of the first partitions of a topic.
     private static List<Long> lag(String protocolType, int partitions, Map<TopicPartition, Long> ends) {
-        var committed = new TreeMap<TopicPartition, Groups.Committed>();
-        for (int i = 0; i < partitions; i++) committed.put(new TopicPartition("t", i), new Groups.Committed(0, -1, ""));
+        var committed = new TreeMap<TopicPartition, Committed>();
+        for (int i = 0; i < partitions; i++) committed.put(new TopicPartition("t", i), new Committed(0, -1, ""));
         var group = ListGroupsResponse.Group.DEFAULT.withGroupId("g").withProtocolType(protocolType);
         List<PartitionLag> lags = LagCount.byOffsets(
                 new GroupPosition(group, committed, Set.of(), List.of()), MemberFetches.NONE, Map.of(), ends);

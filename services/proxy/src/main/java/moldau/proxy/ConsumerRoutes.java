@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.stored.TimeLookup;
 import moldau.http.HttpListener;
 import moldau.http.Logins;
 import moldau.proxy.JsonSlice.Members;

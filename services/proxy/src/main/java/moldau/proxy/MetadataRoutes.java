@@ -5,9 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.json.PlainJson;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
@@ -18,7 +20,7 @@ final class MetadataRoutes {
 
     static void brokers(ProxyCall call) throws IOException {
         call.reply(Map.of("brokers",
-                call.caller().admin().describeCluster().brokers().stream().map(each -> each.brokerId()).toList()));
+                call.caller().admin().nodes().describe().brokers().stream().map(each -> each.brokerId()).toList()));
     }
 
     /// Generated clients refuse a cluster without its links, although the routes behind them are not served.
@@ -40,7 +42,7 @@ final class MetadataRoutes {
     }
 
     static List<String> topicNames(ProxyCall call) {
-        return call.caller().admin().topics().stream().filter(each -> !each.isInternal())
+        return call.caller().admin().topics().list().stream().filter(each -> !each.isInternal())
                 .map(MetadataResponse.Topic::name).toList();
     }
 
@@ -48,7 +50,7 @@ final class MetadataRoutes {
         List<Object> partitions = partitions(call);
         Map<String, String> configs = new TreeMap<>();
         try {
-            for (var each : call.caller().admin().configs(Admin.TOPIC, call.topic(), null)) {
+            for (var each : call.caller().admin().configs().of(AdminConfigs.TOPIC, call.topic(), null)) {
                 configs.put(each.name(), each.value());
             }
         } catch (Refused e) {
@@ -69,10 +71,10 @@ final class MetadataRoutes {
 
     static void offsets(ProxyCall call) throws IOException {
         var partition = new TopicPartition(call.topic(), partition(call, call.partition()).partitionIndex());
-        Admin admin = call.caller().admin();
+        ClusterAdmin admin = call.caller().admin();
         call.reply(PlainJson.object(
-                "beginning_offset", admin.offsets(List.of(partition), Admin.EARLIEST).get(partition),
-                "end_offset", admin.offsets(List.of(partition), Admin.LATEST).get(partition)));
+                "beginning_offset", admin.offsets().at(List.of(partition), AdminOffsets.EARLIEST).get(partition),
+                "end_offset", admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition)));
     }
 
     static MetadataResponse.Topic topic(ProxyCall call) {
@@ -80,7 +82,7 @@ final class MetadataRoutes {
     }
 
     static MetadataResponse.Topic topic(ProxyCall call, String name) {
-        MetadataResponse.Topic topic = call.caller().admin().topic(name);
+        MetadataResponse.Topic topic = call.caller().admin().topics().find(name);
         if (topic != null) return topic;
         throw new ProxyError(ProxyError.NO_TOPIC, "the topic " + name + " does not exist");
     }

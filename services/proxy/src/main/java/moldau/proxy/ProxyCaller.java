@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Producer;
 import moldau.http.CallerClients;
 import moldau.http.Logins;
@@ -57,7 +57,7 @@ final class ProxyCaller implements Logins.Clients {
         return owner;
     }
 
-    Admin admin() {
+    ClusterAdmin admin() {
         return cluster.admin();
     }
 

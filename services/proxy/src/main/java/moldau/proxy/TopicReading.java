@@ -9,10 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import moldau.base.Digits;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.wire.Uuid;
@@ -30,7 +32,7 @@ final class TopicReading implements AutoCloseable {
     private final Uuid topicId;
     private final SortedMap<Integer, Long> next = new TreeMap<>();
     private final Map<Integer, Long> began;
-    private final Map<TopicPartition, Admin.Position> ends;
+    private final Map<TopicPartition, ListedOffset> ends;
     private final long heldBack;
     private final RecordReader reader;
 
@@ -39,20 +41,21 @@ final class TopicReading implements AutoCloseable {
     TopicReading(ProxyCall call, String wanted, String from) {
         this.call = call;
         topic = call.topic();
-        Admin admin = call.caller().admin();
+        ClusterAdmin admin = call.caller().admin();
         var known = MetadataRoutes.topic(call);
         topicId = known.topicId();
         List<TopicPartition> partitions = partitions(known.partitions().size(), wanted);
         // Brokers enforce the ACL anyway. Checking it first lets an event stream fail with status 403 before it has
         // begun.
-        int operations = admin.describeTopics(List.of(topic)).getFirst().topicAuthorizedOperations();
+        int operations = admin.topics().describe(List.of(topic)).getFirst().topicAuthorizedOperations();
         if (operations >= 0 && (operations & 1 << AclOperation.READ.code()) == 0) {
             throw new ProxyError(ProxyError.FORBIDDEN, "you need the Read permission on the topic " + topic);
         }
         // The high watermarks are read before the last stable offsets, so that new records do not seem held back by a
         // transaction.
-        Map<TopicPartition, Long> written = admin.offsets(partitions, Admin.LATEST);
-        ends = admin.offsets(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Admin.LATEST)), COMMITTED);
+        Map<TopicPartition, Long> written = admin.offsets().at(partitions, AdminOffsets.LATEST);
+        ends = admin.offsets().at(partitions.stream().collect(Collectors.toMap(each -> each, _ -> AdminOffsets.LATEST)),
+                COMMITTED);
         heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
         begin(partitions, from);
         began = new HashMap<>(next);
@@ -87,18 +90,19 @@ final class TopicReading implements AutoCloseable {
     }
 
     private void begin(List<TopicPartition> partitions, String from) {
-        Admin admin = call.caller().admin();
+        ClusterAdmin admin = call.caller().admin();
         if (from.equals("latest")) {
             for (TopicPartition each : partitions) next.put(each.partition(), ends.get(each).offset());
             return;
         }
         boolean isOffset = from.matches(Digits.LONG);
         Map<Integer, Long> cursor = isOffset || from.equals("earliest") ? Map.of() : parse(from);
-        Map<TopicPartition, Long> firsts = admin.offsets(partitions, Admin.EARLIEST);
+        Map<TopicPartition, Long> firsts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
         for (TopicPartition each : partitions) {
             long offset = isOffset ? Long.parseLong(from) : cursor.getOrDefault(each.partition(), 0L);
             // Between the last stable offset and the end of the log are the records of open transactions.
-            if (offset > ends.get(each).offset() && offset > admin.offsets(List.of(each), Admin.LATEST).get(each)) {
+            if (offset > ends.get(each).offset()
+                    && offset > admin.offsets().at(List.of(each), AdminOffsets.LATEST).get(each)) {
                 throw beyondTheEnd(each, offset);
             }
             next.put(each.partition(), Math.max(offset, firsts.get(each)));
@@ -112,7 +116,7 @@ final class TopicReading implements AutoCloseable {
         var known = MetadataRoutes.partition(call, partition.partition());
         boolean isMajority = 2 * known.isrNodes().size() > known.replicaNodes().size();
         List<Integer> asked = isMajority ? known.isrNodes() : known.replicaNodes();
-        if (offset > ReplicaEnds.highest(call.caller().admin().links(), partition, asked)) {
+        if (offset > ReplicaEnds.highest(call.caller().admin(), partition, asked)) {
             return new ProxyError(416, "offset " + offset + " is beyond the end of " + partition);
         }
         return notServed(partition, offset);

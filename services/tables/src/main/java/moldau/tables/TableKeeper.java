@@ -166,7 +166,7 @@ final class TableKeeper {
         if (offsets.equals(published) && nowMs - publishedMs < GROUP_REFRESH_MS) return;
         String group = parts.settings().group();
         try {
-            parts.cluster().admin().groups().commitOffsets(group, offsets).values()
+            parts.cluster().admin().groupOffsets().commitEach(group, offsets).values()
                     .forEach(code -> Refused.check(code, "group " + group, null));
             published = offsets;
             publishedMs = nowMs;

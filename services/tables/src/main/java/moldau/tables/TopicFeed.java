@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.LogTruncationException;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
 import moldau.client.net.Wait;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableProgress;
@@ -33,7 +36,7 @@ final class TopicFeed implements AutoCloseable {
     private static final long DEFAULT_TOMBSTONE_MS = Duration.ofDays(1).toMillis();
     private static final byte READ_COMMITTED = 1;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Map<String, String> settings;
     private final String topic;
     /// Null until it is needed.
@@ -54,7 +57,7 @@ final class TopicFeed implements AutoCloseable {
         boolean passHole();
     }
 
-    TopicFeed(Admin admin, Map<String, String> connection, String topic) {
+    TopicFeed(ClusterAdmin admin, Map<String, String> connection, String topic) {
         this.admin = admin;
         this.topic = topic;
         settings = new HashMap<>(Map.of("fetch.max.bytes", Integer.toString(16 << 20), "max.poll.records", "2000"));
@@ -70,8 +73,8 @@ final class TopicFeed implements AutoCloseable {
     TopicState look(TableProgress progress, TableMode mode) {
         long nowMs = System.currentTimeMillis();
         MetadataResponse.Topic described = describe();
-        Map<TopicPartition, Admin.Position> ends = offsets(described, Admin.LATEST);
-        Map<TopicPartition, Admin.Position> starts = offsets(described, Admin.EARLIEST);
+        Map<TopicPartition, ListedOffset> ends = offsets(described, AdminOffsets.LATEST);
+        Map<TopicPartition, ListedOffset> starts = offsets(described, AdminOffsets.EARLIEST);
         var ranges = new TreeMap<Integer, TopicState.Range>();
         ends.forEach((partition, end) -> ranges.put(partition.partition(),
                 new TopicState.Range(starts.get(partition).offset(), end.offset(), end.offset())));
@@ -84,7 +87,7 @@ final class TopicFeed implements AutoCloseable {
     }
 
     private MetadataResponse.Topic describe() {
-        MetadataResponse.Topic described = admin.topic(topic);
+        MetadataResponse.Topic described = admin.topics().find(topic);
         if (described == null) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic, null);
         return described;
     }
@@ -98,15 +101,15 @@ final class TopicFeed implements AutoCloseable {
         return idOf(describe()).equals(state.id());
     }
 
-    private Map<TopicPartition, Admin.Position> offsets(MetadataResponse.Topic described, long which) {
-        return admin.offsets(described.partitions().stream()
+    private Map<TopicPartition, ListedOffset> offsets(MetadataResponse.Topic described, long which) {
+        return admin.offsets().at(described.partitions().stream()
                 .collect(Collectors.toMap(each -> partition(each.partitionIndex()), _ -> which)), READ_COMMITTED);
     }
 
     private long tombstoneMs() {
         var configs = new HashMap<String, String>();
         try {
-            admin.configs(Admin.TOPIC, topic, List.of("cleanup.policy", "delete.retention.ms"))
+            admin.configs().of(AdminConfigs.TOPIC, topic, List.of("cleanup.policy", "delete.retention.ms"))
                     .forEach(each -> configs.put(each.name(), each.value()));
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw e;
@@ -148,7 +151,7 @@ final class TopicFeed implements AutoCloseable {
     /// The partitions whose leaders have an earlier epoch than a record that the table has, as after a restore of
     /// their disks. A consumer would wait for that epoch for ever.
     private List<Integer> withFallenEpochs(Map<Integer, Next> unread) {
-        Wait wait = Wait.on(admin.links()).upTo(EPOCH_WAIT_MS).every(500);
+        Wait wait = admin.waiting().upTo(EPOCH_WAIT_MS).every(500);
         List<Integer> fallen;
         do {
             fallen = describe().partitions().stream()

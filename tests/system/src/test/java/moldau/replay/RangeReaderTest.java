@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.server.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,8 +47,8 @@ class RangeReaderTest {
     }
 
     private static void fill(Map<String, String> settings) {
-        try (Admin admin = Admin.open(settings); Producer producer = Producer.open(settings)) {
-            admin.createTopic(new Admin.NewTopic(TOPIC, 2, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(settings); Producer producer = Producer.open(settings)) {
+            admin.topics().create(new TopicSpec(TOPIC, 2, (short) 1, Map.of()), false);
             for (int i = 0; i < 2 * RECORDS; i++) {
                 producer.send(new Event(TOPIC, i % 2, Event.NOW, null, new byte[400], List.of()));
             }

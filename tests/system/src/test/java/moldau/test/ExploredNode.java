@@ -7,7 +7,8 @@ import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.threads.ExploredNetwork;
 import moldau.trials.threads.ExploredWorld;
 
@@ -32,8 +33,8 @@ public final class ExploredNode implements AutoCloseable {
             case NodeSettings.Read.Good(NodeSettings settings) -> Node.start(world, settings, "");
             case NodeSettings.Read.Bad bad -> throw new AssertionError(bad.message());
         }
-        try (Admin admin = Admin.open(clients, settings())) {
-            admin.createTopic(new Admin.NewTopic(TOPIC, partitions, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(clients, settings())) {
+            admin.topics().create(new TopicSpec(TOPIC, partitions, (short) 1, Map.of()), false);
         }
     }
 

@@ -3,6 +3,7 @@ package moldau.trials;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
@@ -21,6 +22,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +42,21 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> SERVICES = resideInAnyPackage("moldau.http..",
             "moldau.registry..", "moldau.balance..", "moldau.status..", "moldau.history..", "moldau.backup..",
             "moldau.replay..", "moldau.console..", "moldau.proxy..", "moldau.tables..");
+
+    private static final String ADMIN_ENGINE = "moldau.client.engine.admin";
+
+    /// The benchmark's load generator speaks the protocol by itself, and so does the probe of an unknown listener.
+    private static final DescribedPredicate<JavaClass> USERS_OF_THE_CLIENT = SERVICES
+            .or(resideInAnyPackage("moldau.cli..", "moldau.server..", "moldau.analytics..", "moldau.streams.."))
+            .and(not(resideInAPackage("moldau.cli.race.generator"))).and(not(simpleName("ListenerProbe")));
+
+    /// The requests that the client's connections, producers and consumers build for themselves.
+    private static final String OF_PRODUCERS_AND_CONSUMERS = """
+            ApiVersions Metadata DescribeCluster FindCoordinator GetTelemetrySubscriptions PushTelemetry
+            Produce InitProducerId AddPartitionsToTxn AddOffsetsToTxn TxnOffsetCommit EndTxn
+            Fetch ListOffsets OffsetForLeaderEpoch OffsetFetch OffsetCommit
+            JoinGroup SyncGroup Heartbeat LeaveGroup ConsumerGroupHeartbeat
+            ShareGroupHeartbeat ShareFetch ShareAcknowledge""";
 
     /// These classes sleep to keep a pace, as that of a screen or of a load. They neither retry nor have a timeout.
     private static final Set<String> PACED = Set.of("AnalyticsDemo", "AuditLog", "CachedView", "ChartApi",
@@ -135,16 +152,56 @@ class ArchitectureTest {
                 .check(classes);
     }
 
-    /// The records and exceptions are promised where they are, so only the calls can be kept to one direction.
+    /// A request that is built in two places soon has two rules for its errors and its retries. A new request counts as
+    /// administrative until it is listed here.
     @Test
-    void theAdminEngineSharesOnlyValuesWithItsCallers() {
-        String engine = "moldau.client.engine.admin";
-        var values = DescribedPredicate.<JavaClass>describe("values",
-                type -> type.isRecord() || type.isEnum() || type.getSimpleName().matches("Refused|Unreachable"));
-        noClasses().that().resideInAPackage(engine)
-                .should().dependOnClassesThat(resideInAnyPackage("moldau.client").and(not(values))).check(classes);
-        noClasses().that(resideInAnyPackage("moldau.client").and(values))
-                .should().dependOnClassesThat().resideInAPackage(engine).check(classes);
+    void onlyTheAdminEngineBuildsAdministrativeRequests() {
+        noClasses().that(USERS_OF_THE_CLIENT)
+                .should().dependOnClassesThat(requestsExcept("Produce", "Fetch", "StreamsGroupHeartbeat"))
+                .because("each request has one method in " + ADMIN_ENGINE).check(classes);
+        noClasses().that().resideInAPackage("moldau.client..").and().resideOutsideOfPackage(ADMIN_ENGINE)
+                .should().dependOnClassesThat(requestsExcept(OF_PRODUCERS_AND_CONSUMERS.split("\\s+")))
+                .because("each request has one method in " + ADMIN_ENGINE).check(classes);
+    }
+
+    /// The node keeps ready-made requests for its mirror, which would get past the rule above. The exceptions send
+    /// requests that read or write records.
+    @Test
+    void commandsAndServicesSendNoRequestsOfTheirOwn() {
+        noClasses().that(USERS_OF_THE_CLIENT).and().haveNameNotMatching(".*\\.(SchemaLog|QuietPartitions)")
+                .should().accessTargetWhere(accessTo("moldau.client.net.Links",
+                        "ask", "askAny", "askSomebody", "askController", "askVersions", "metadata", "brokers"))
+                .orShould().accessTargetWhere(accessTo(ADMIN_ENGINE + ".AdminRequest", "of", "sendBy"))
+                .check(classes);
+    }
+
+    private static DescribedPredicate<JavaClass> requestsExcept(String... apis) {
+        Set<String> allowed = Stream.of(apis).map(each -> each + "Request").collect(Collectors.toSet());
+        return DescribedPredicate.describe("are administrative requests", type -> type.isTopLevelClass()
+                && type.getName().matches("moldau\\.wire\\.message\\.\\w+Request")
+                && !allowed.contains(type.getSimpleName()));
+    }
+
+    /// Its classes form no circle among themselves, and nothing that they need, however indirectly, calls them.
+    @Test
+    void noCircleRunsThroughTheAdminEngine() {
+        slices().assignedFrom(new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().equals(ADMIN_ENGINE)
+                        ? SliceIdentifier.of(type.getName().split("\\$")[0]) : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "classes of the admin engine";
+            }
+        }).should().beFreeOfCycles().check(classes);
+        var callers = DescribedPredicate.<JavaClass>describe("call the admin engine", type ->
+                !type.getPackageName().equals(ADMIN_ENGINE) && type.getDirectDependenciesFromSelf().stream()
+                        .anyMatch(each -> each.getTargetClass().getPackageName().equals(ADMIN_ENGINE)));
+        noClasses().that().resideInAPackage(ADMIN_ENGINE).should().transitivelyDependOnClassesThat(callers)
+                .check(classes);
     }
 
     /// Kafka's `common` and `consumer` have types that all others use; its `producer` and `admin` are on top. Only

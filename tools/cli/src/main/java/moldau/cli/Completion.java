@@ -20,7 +20,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -129,8 +129,8 @@ final class Completion {
         if (brokers.isEmpty()) brokers = NodeFolders.addressHere();
         var timeouts = Map.of("default.api.timeout.ms", TIMEOUT_MS, "request.timeout.ms", TIMEOUT_MS);
         try (var cluster = new ClusterClients(Session.withPorts(brokers), timeouts)) {
-            Admin admin = cluster.admin();
-            if (areTopics) return admin.topics().stream().map(MetadataResponse.Topic::name).toList();
+            ClusterAdmin admin = cluster.admin();
+            if (areTopics) return admin.topics().list().stream().map(MetadataResponse.Topic::name).toList();
             return admin.groups().list(List.of(), List.of()).stream().map(ListGroupsResponse.Group::groupId).toList();
         } catch (RuntimeException e) {
             return List.of();

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
@@ -227,8 +227,8 @@ class DataCommandsTest extends CommandsOnNode {
     @Test
     void anExportSaysWhichOffsetsAreDeleted() {
         fill("trimmed", "a\nb\nc\n");
-        try (Admin admin = Admin.open(server.clientSettings())) {
-            admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), 2L));
+        try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings())) {
+            admin.offsets().deleteRecords(Map.of(new TopicPartition("trimmed", 0), 2L)).await().all();
         }
 
         Said said = say("", "consume", "trimmed", "-o", "0", "--exit");
@@ -240,13 +240,15 @@ class DataCommandsTest extends CommandsOnNode {
     void anExportThatRetentionOvertakesSaysWhatItMissed() {
         fill("overtaken", ("x".repeat(1_000) + "\n").repeat(200), "-X", "batch.size=1");
         var err = new ByteArrayOutputStream();
-        try (Admin admin = Admin.open(server.clientSettings())) {
+        try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings())) {
             var out = new OutputStream() {
                 private boolean isTrimmed;
 
                 @Override
                 public void write(int ignored) {
-                    if (!isTrimmed) admin.deleteRecords(Map.of(new TopicPartition("overtaken", 0), 199L));
+                    if (!isTrimmed) {
+                        admin.offsets().deleteRecords(Map.of(new TopicPartition("overtaken", 0), 199L)).await().all();
+                    }
                     isTrimmed = true;
                 }
             };

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.OffsetPlan;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class GroupResetTest extends CommandsOnNode {
     }
 
     private static String offsets(String group) {
-        try (var admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
             return OffsetPlan.of(admin, group).current().toString();
         }
     }

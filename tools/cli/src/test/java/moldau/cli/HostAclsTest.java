@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.cli.acl.Rules;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.Server;
 import moldau.state.cluster.Acl;
 import moldau.wire.acl.AclOperation;
@@ -69,8 +69,8 @@ class HostAclsTest {
 
     @Test
     void anAclThatAnotherToolSpelledShortIsNotSaidToApplyAndCanBeRevoked() throws InterruptedException {
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            Rules.add(admin.links(), List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            Rules.add(admin, List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
                     "User:bob", "2001:db8::5", AclOperation.READ.code(), AclPermission.ALLOW.code())));
         }
         awaitListed("bob", 1);
@@ -86,8 +86,8 @@ class HostAclsTest {
         }
         assertTrue(acl("explain " + pod + " read topic orders").err().contains("write User:" + pod));
         assertEquals("", acl("grant User:" + pod + " read topic orders").err());
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            Rules.add(admin.links(), List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            Rules.add(admin, List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
                     pod, Acl.ANY, AclOperation.READ.code(), AclPermission.DENY.code())));
         }
         awaitListed(pod, 2);

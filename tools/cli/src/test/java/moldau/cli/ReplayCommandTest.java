@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Murmur2;
 import moldau.client.Producer;
@@ -280,8 +280,8 @@ class ReplayCommandTest extends CommandsOnNode {
         fill("cut", "a\nb\nc\n");
         fill("rest", "a\n", "-H", "__replay.source=cut/0/0");
         ok("", "topic", "create", "notes", "--compact");
-        try (Admin admin = Admin.open(connection())) {
-            write(new Event("notes", 0, 1, bytes("cut/" + admin.topic("cut").topicId() + "/killed"),
+        try (ClusterAdmin admin = ClusterAdmin.open(connection())) {
+            write(new Event("notes", 0, 1, bytes("cut/" + admin.topics().find("cut").topicId() + "/killed"),
                     bytes("records rest 0 0 3\nend rest 0 0"), List.of()));
         }
         replay(2, "cut", "--to", "rest", "--journal", "notes");

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -35,16 +35,16 @@ class ScriptsAndOtherClientsTest extends CommandsOnNode {
     void aResetOfAllTopicsCoversNegativeCommits() {
         fill("orders", "1\n2\n3\n");
         var partition = new TopicPartition("orders", 0);
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            admin.groups().commit("by-script", Map.of(partition, -2L));
-            admin.groups().commit("by-command", Map.of(partition, -1L));
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            admin.groupOffsets().commit("by-script", Map.of(partition, -2L));
+            admin.groupOffsets().commit("by-command", Map.of(partition, -1L));
 
             script("kafka-consumer-groups", "--reset-offsets", "--group", "by-script", "--all-topics", "--to-offset",
                     "2", "--execute");
             ok("", "group", "reset", "by-command", "--to", "2", "--yes");
 
-            assertEquals(2, admin.groups().committed("by-script").get(partition).offset());
-            assertEquals(2, admin.groups().committed("by-command").get(partition).offset());
+            assertEquals(2, admin.groupOffsets().committed("by-script").get(partition).offset());
+            assertEquals(2, admin.groupOffsets().committed("by-command").get(partition).offset());
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Format;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.NodeStorage;
 import moldau.server.Server;
 import moldau.wire.message.CreateTopicsRequest;
@@ -83,8 +83,8 @@ class UnreplicatedImportTest {
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(given)).node();
         new NodeStorage(settings).format(leader.node().clusterId(), Format.Quorum.None.ELSEWHERE, List.of(), false);
         try (Server _ = Server.start(settings);
-                Admin admin = Admin.open(Map.of("bootstrap.servers", leader.bootstrapServers()))) {
-            admin.createTopic(CreateTopicsRequest.Topic.DEFAULT.withName("notes").withNumPartitions(-1)
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", leader.bootstrapServers()))) {
+            admin.topics().create(CreateTopicsRequest.Topic.DEFAULT.withName("notes").withNumPartitions(-1)
                     .withReplicationFactor((short) -1)
                     .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, List.of(1, 2))))
                     .withConfigs(List.of(new CreateTopicsRequest.Config("min.insync.replicas", "2"),

@@ -4,54 +4,45 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import moldau.client.Refused;
 import moldau.client.common.acl.AclBinding;
 import moldau.client.common.acl.AclBindingFilter;
 import moldau.client.common.security.auth.KafkaPrincipal;
 import moldau.client.common.security.token.delegation.DelegationToken;
 import moldau.client.common.security.token.delegation.TokenInformation;
-import moldau.client.engine.admin.BulkUsers;
-import moldau.wire.message.CreateDelegationTokenRequest;
-import moldau.wire.message.CreateDelegationTokenResponse;
-import moldau.wire.message.DescribeDelegationTokenRequest;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.DescribeDelegationTokenResponse;
-import moldau.wire.message.ExpireDelegationTokenRequest;
-import moldau.wire.message.ExpireDelegationTokenResponse;
-import moldau.wire.message.RenewDelegationTokenRequest;
-import moldau.wire.message.RenewDelegationTokenResponse;
 
 /// Implements the calls of [Admin] for ACLs, SCRAM credentials and delegation tokens.
 final class AccessCalls {
-    private final moldau.client.Admin engine;
+    private final ClusterAdmin engine;
     private final CallRunner runner;
 
-    AccessCalls(moldau.client.Admin engine, CallRunner runner) {
+    AccessCalls(ClusterAdmin engine, CallRunner runner) {
         this.engine = engine;
         this.runner = runner;
     }
 
     CreateAclsResult createAcls(Collection<AclBinding> acls, CreateAclsOptions options) {
-        var wanted = List.copyOf(acls);
-        return new CreateAclsResult(runner.each(
-                options, acls, () -> AclViews.create(engine.links(), wanted), AclViews::done));
+        return new CreateAclsResult(
+                runner.bulk(options, engine.acls().create(acls, AclViews::row).naming(AclBinding::toString)));
     }
 
     DeleteAclsResult deleteAcls(Collection<AclBindingFilter> filters, DeleteAclsOptions options) {
-        var wanted = List.copyOf(filters);
-        return new DeleteAclsResult(runner.each(
-                options, filters, () -> AclViews.delete(engine.links(), wanted), AclViews::deleted));
+        return new DeleteAclsResult(runner.bulk(options, engine.acls().delete(filters, AclViews::row)
+                .naming(AclBindingFilter::toString).map((_, matches) -> AclViews.deleted(matches))));
     }
 
     DescribeAclsResult describeAcls(AclBindingFilter filter, DescribeAclsOptions options) {
-        return new DescribeAclsResult(runner.later(options, () -> AclViews.describe(engine.links(), filter)));
+        return new DescribeAclsResult(runner.later(options, () ->
+                engine.acls().describe(AclViews.row(filter)).stream().map(AclViews::binding).toList()));
     }
 
     AlterUserScramCredentialsResult alterUserScramCredentials(
             List<UserScramCredentialAlteration> alterations, AlterUserScramCredentialsOptions options) {
         var byUser = new LinkedHashMap<String, List<UserScramCredentialAlteration>>();
         for (var each : alterations) byUser.computeIfAbsent(each.user(), _ -> new ArrayList<>()).add(each);
-        return new AlterUserScramCredentialsResult(runner.bulk(options, new BulkUsers(engine.links())
-                .alterCredentials(byUser.keySet(), user -> UserViews.request(byUser.get(user)))));
+        return new AlterUserScramCredentialsResult(runner.bulk(options, engine.users()
+                .alter(byUser.keySet(), user -> UserViews.change(byUser.get(user)))));
     }
 
     DescribeUserScramCredentialsResult describeUserScramCredentials(
@@ -62,13 +53,10 @@ final class AccessCalls {
 
     CreateDelegationTokenResult createDelegationToken(CreateDelegationTokenOptions options) {
         List<KafkaPrincipal> renewers = List.copyOf(options.renewers());
-        var request = new CreateDelegationTokenRequest(options.owner().map(KafkaPrincipal::getPrincipalType).orElse(""),
-                options.owner().map(KafkaPrincipal::getName).orElse(""), renewers.stream()
-                        .map(each -> new CreateDelegationTokenRequest.Renewer(each.getPrincipalType(), each.getName()))
-                        .toList(), options.maxLifetimeMs());
+        KafkaPrincipal owner = options.owner().orElse(null);
+        long lifetimeMs = options.maxLifetimeMs();
         return new CreateDelegationTokenResult(runner.later(options, () -> {
-            var made = engine.links().askAny(request, CreateDelegationTokenResponse.class);
-            Refused.check(made.errorCode(), "token", null);
+            var made = engine.tokens().create(owner, renewers, lifetimeMs);
             return new DelegationToken(new TokenInformation(made.tokenId(),
                     new KafkaPrincipal(made.principalType(), made.principalName()),
                     new KafkaPrincipal(made.tokenRequesterPrincipalType(), made.tokenRequesterPrincipalName()),
@@ -77,32 +65,21 @@ final class AccessCalls {
     }
 
     RenewDelegationTokenResult renewDelegationToken(byte[] hmac, RenewDelegationTokenOptions options) {
-        var request = new RenewDelegationTokenRequest(hmac.clone(), options.renewTimePeriodMs());
-        return new RenewDelegationTokenResult(runner.later(options, () -> {
-            var answer = engine.links().askAny(request, RenewDelegationTokenResponse.class);
-            Refused.check(answer.errorCode(), "token", null);
-            return answer.expiryTimestampMs();
-        }));
+        byte[] copy = hmac.clone();
+        long periodMs = options.renewTimePeriodMs();
+        return new RenewDelegationTokenResult(runner.later(options, () -> engine.tokens().renew(copy, periodMs)));
     }
 
     ExpireDelegationTokenResult expireDelegationToken(byte[] hmac, ExpireDelegationTokenOptions options) {
-        var request = new ExpireDelegationTokenRequest(hmac.clone(), options.expiryTimePeriodMs());
-        return new ExpireDelegationTokenResult(runner.later(options, () -> {
-            var answer = engine.links().askAny(request, ExpireDelegationTokenResponse.class);
-            Refused.check(answer.errorCode(), "token", null);
-            return answer.expiryTimestampMs();
-        }));
+        byte[] copy = hmac.clone();
+        long periodMs = options.expiryTimePeriodMs();
+        return new ExpireDelegationTokenResult(runner.later(options, () -> engine.tokens().expire(copy, periodMs)));
     }
 
     DescribeDelegationTokenResult describeDelegationToken(DescribeDelegationTokenOptions options) {
-        var request = new DescribeDelegationTokenRequest(options.owners() == null ? null : options.owners().stream()
-                .map(each -> new DescribeDelegationTokenRequest.Owner(each.getPrincipalType(),
-                        each.getName())).toList());
-        return new DescribeDelegationTokenResult(runner.later(options, () -> {
-            var answer = engine.links().askAny(request, DescribeDelegationTokenResponse.class);
-            Refused.check(answer.errorCode(), "tokens", null);
-            return answer.tokens().stream().map(AccessCalls::token).toList();
-        }));
+        List<KafkaPrincipal> owners = options.owners() == null ? null : List.copyOf(options.owners());
+        return new DescribeDelegationTokenResult(runner.later(options, () ->
+                engine.tokens().describe(owners).stream().map(AccessCalls::token).toList()));
     }
 
     private static DelegationToken token(DescribeDelegationTokenResponse.Token token) {

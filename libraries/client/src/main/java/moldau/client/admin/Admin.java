@@ -23,7 +23,7 @@ import moldau.client.common.quota.ClientQuotaFilter;
 import moldau.client.consumer.OffsetAndMetadata;
 
 /// Administers a cluster. Each call returns at once, with futures of its results. They fail with the exceptions of
-/// `moldau.client.common.errors`. An admin client is thread-safe. [moldau.client.Admin] is the same engine with
+/// `moldau.client.common.errors`. An admin client is thread-safe. [ClusterAdmin] is the same engine with
 /// blocking calls.
 ///
 /// ```java

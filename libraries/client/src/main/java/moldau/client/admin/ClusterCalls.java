@@ -7,32 +7,27 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Quorum;
-import moldau.client.Refused;
 import moldau.client.common.Node;
 import moldau.client.common.Uuid;
+import moldau.client.engine.admin.AdminQuorum;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.AddRaftVoterRequest;
 import moldau.wire.message.DescribeQuorumResponse;
-import moldau.wire.message.UnregisterBrokerRequest;
-import moldau.wire.message.UnregisterBrokerResponse;
-import moldau.wire.message.UnregisterControllerRequest;
-import moldau.wire.message.UnregisterControllerResponse;
 import moldau.wire.message.UpdateFeaturesRequest;
-import moldau.wire.message.UpdateFeaturesResponse;
 
 /// The calls of [Admin] about nodes, features and the quorum.
 final class ClusterCalls {
-    private final moldau.client.Admin engine;
+    private final ClusterAdmin engine;
     private final CallRunner runner;
 
-    ClusterCalls(moldau.client.Admin engine, CallRunner runner) {
+    ClusterCalls(ClusterAdmin engine, CallRunner runner) {
         this.engine = engine;
         this.runner = runner;
     }
 
     DescribeClusterResult describeCluster(DescribeClusterOptions options) {
         var heard = runner.later(options, () ->
-                engine.describeCluster(options.includeFencedBrokers(), options.includeAuthorizedOperations()));
+                engine.nodes().describe(options.includeFencedBrokers(), options.includeAuthorizedOperations()));
         return new DescribeClusterResult(heard.thenApply(it -> {
             var nodes = new ArrayList<Node>();
             for (var each : it.brokers()) nodes.add(TopicViews.node(each));
@@ -46,7 +41,8 @@ final class ClusterCalls {
 
     DescribeFeaturesResult describeFeatures(DescribeFeaturesOptions options) {
         return new DescribeFeaturesResult(runner.later(options, () -> {
-            var heard = options.nodeId().isEmpty() ? engine.features() : engine.features(options.nodeId().getAsInt());
+            var request = engine.nodes().featuresRequest();
+            var heard = options.nodeId().isEmpty() ? request.await() : request.awaitFrom(options.nodeId().getAsInt());
             var finalized = new TreeMap<String, FinalizedVersionRange>();
             for (var each : heard.finalizedFeatures()) {
                 finalized.put(each.name(), new FinalizedVersionRange(each.minVersionLevel(), each.maxVersionLevel()));
@@ -68,22 +64,13 @@ final class ClusterCalls {
         var rows = new ArrayList<UpdateFeaturesRequest.FeatureUpdate>();
         featureUpdates.forEach((name, update) -> rows.add(UpdateFeaturesRequest.FeatureUpdate.DEFAULT.withFeature(name)
                 .withMaxVersionLevel(update.maxVersionLevel()).withUpgradeType(update.upgradeType().code())));
-        var request = new UpdateFeaturesRequest((int) engine.links().timeoutMs(), rows, options.validateOnly());
-        return new UpdateFeaturesResult(runner.each(options, featureUpdates.keySet(), () -> {
-            var answer = engine.links().askAny(request, UpdateFeaturesResponse.class);
-            Refused.check(answer.errorCode(), "", answer.errorMessage());
-            return answer.results();
-        }, (results, name) -> {
-            for (var each : results) {
-                if (each.feature().equals(name)) Refused.check(each.errorCode(), name, each.errorMessage());
-            }
-            return null;
-        }));
+        return new UpdateFeaturesResult(
+                runner.bulk(options, engine.nodes().updateFeatures(rows, options.validateOnly())));
     }
 
     DescribeMetadataQuorumResult describeMetadataQuorum(DescribeMetadataQuorumOptions options) {
         return new DescribeMetadataQuorumResult(runner.later(options, () -> {
-            Quorum.Status status = engine.quorum().describe();
+            AdminQuorum.Status status = engine.quorum().describe();
             var nodes = new TreeMap<Integer, QuorumInfo.Node>();
             for (var each : status.nodes()) {
                 nodes.put(each.nodeId(), new QuorumInfo.Node(each.nodeId(), each.listeners().stream()
@@ -119,17 +106,12 @@ final class ClusterCalls {
     }
 
     UnregisterBrokerResult unregisterBroker(int brokerId, UnregisterBrokerOptions options) {
-        return new UnregisterBrokerResult(runner.done(options, () -> {
-            var answer = engine.links().askAny(new UnregisterBrokerRequest(brokerId), UnregisterBrokerResponse.class);
-            Refused.check(answer.errorCode(), "broker " + brokerId, answer.errorMessage());
-        }));
+        return new UnregisterBrokerResult(
+                runner.done(options, () -> engine.nodes().unregisterBrokerRequest(brokerId).await()));
     }
 
     UnregisterControllerResult unregisterController(int controllerId, UnregisterControllerOptions options) {
-        return new UnregisterControllerResult(runner.done(options, () -> {
-            var answer = engine.links().askAny(
-                    new UnregisterControllerRequest(controllerId), UnregisterControllerResponse.class);
-            Refused.check(answer.errorCode(), "controller " + controllerId, answer.errorMessage());
-        }));
+        return new UnregisterControllerResult(
+                runner.done(options, () -> engine.nodes().unregisterControllerRequest(controllerId).await()));
     }
 }

@@ -9,19 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Refused;
 import moldau.client.common.config.ConfigResource;
 import moldau.client.common.quota.ClientQuotaAlteration;
 import moldau.client.common.quota.ClientQuotaEntity;
 import moldau.client.common.quota.ClientQuotaFilter;
 import moldau.client.common.quota.ClientQuotaFilterComponent;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkUsers;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminQuotas;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.message.AlterClientQuotasRequest;
 import moldau.wire.message.DescribeClientQuotasRequest;
-import moldau.wire.message.DescribeClientQuotasResponse;
-import moldau.wire.message.ListConfigResourcesRequest;
-import moldau.wire.message.ListConfigResourcesResponse;
 
 /// The calls of [Admin] about configs and quotas.
 final class ConfigCalls {
@@ -29,67 +27,53 @@ final class ConfigCalls {
     private static final byte DEFAULT_NAME = 1;
     private static final byte ANY_NAME = 2;
 
-    private final moldau.client.Admin engine;
+    private final ClusterAdmin engine;
     private final CallRunner runner;
 
-    ConfigCalls(moldau.client.Admin engine, CallRunner runner) {
+    ConfigCalls(ClusterAdmin engine, CallRunner runner) {
         this.engine = engine;
         this.runner = runner;
     }
 
     DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources, DescribeConfigsOptions options) {
-        var detail = new BulkConfigs.Detail(null, options.includeSynonyms(), options.includeDocumentation());
-        return new DescribeConfigsResult(runner.bulk(options, new BulkConfigs(engine.links())
+        var detail = new AdminConfigs.Detail(null, options.includeSynonyms(), options.includeDocumentation());
+        return new DescribeConfigsResult(runner.bulk(options, engine.configs()
                 .describe(resources, ConfigCalls::resource, detail).map((_, found) -> ConfigViews.of(found, options))));
     }
 
-    private static BulkConfigs.Resource resource(ConfigResource resource) {
-        return new BulkConfigs.Resource(resource.type().id(), resource.name());
+    private static AdminConfigs.Resource resource(ConfigResource resource) {
+        return new AdminConfigs.Resource(resource.type().id(), resource.name());
     }
 
     AlterConfigsResult incrementalAlterConfigs(
             Map<ConfigResource, Collection<AlterConfigOp>> configs, AlterConfigsOptions options) {
-        var changes = new LinkedHashMap<ConfigResource, List<moldau.client.Admin.ConfigOp>>();
+        var changes = new LinkedHashMap<ConfigResource, List<ConfigOp>>();
         configs.forEach((resource, ops) -> changes.put(resource, ops.stream().map(each ->
-                new moldau.client.Admin.ConfigOp(
+                new ConfigOp(
                         each.configEntry().name(), each.opType().id(), each.configEntry().value())).toList()));
         return new AlterConfigsResult(runner.bulk(options,
-                new BulkConfigs(engine.links()).alter(changes, ConfigCalls::resource, options.shouldValidateOnly())));
+                engine.configs().alter(changes, ConfigCalls::resource, options.shouldValidateOnly())));
     }
 
     ListConfigResourcesResult listConfigResources(
             Set<ConfigResource.Type> configResourceTypes, ListConfigResourcesOptions options) {
-        var request = new ListConfigResourcesRequest(
-                configResourceTypes.stream().map(ConfigResource.Type::id).toList());
-        return new ListConfigResourcesResult(runner.later(options, () -> {
-            engine.links().checkBrokers();
-            var answer = engine.links().askAny(request, ListConfigResourcesResponse.class);
-            Refused.check(answer.errorCode(), "configs", null);
-            return answer.configResources().stream().map(each ->
-                    new ConfigResource(ConfigResource.Type.forId(each.resourceType()), each.resourceName())).toList();
-        }));
+        List<Byte> types = configResourceTypes.stream().map(ConfigResource.Type::id).toList();
+        return new ListConfigResourcesResult(runner.later(options, () -> engine.configs().configured(types).stream()
+                .map(each -> new ConfigResource(ConfigResource.Type.forId(each.type()), each.name())).toList()));
     }
 
     ListClientMetricsResourcesResult listClientMetricsResources(ListClientMetricsResourcesOptions options) {
         return new ListClientMetricsResourcesResult(runner.later(options, () -> engine
-                .configured(moldau.client.Admin.CLIENT_METRICS).stream()
+                .configs().configured(AdminConfigs.CLIENT_METRICS).stream()
                 .map(ClientMetricsResourceListing::new).toList()));
     }
 
     DescribeClientQuotasResult describeClientQuotas(ClientQuotaFilter filter, DescribeClientQuotasOptions options) {
-        var request = new DescribeClientQuotasRequest(
-                filter.components().stream().map(ConfigCalls::component).toList(), filter.strict());
+        var components = filter.components().stream().map(ConfigCalls::component).toList();
         return new DescribeClientQuotasResult(runner.later(options, () -> {
-            var answer = engine.links().askAny(request, DescribeClientQuotasResponse.class);
-            Refused.check(answer.errorCode(), "quotas", answer.errorMessage());
             var found = new HashMap<ClientQuotaEntity, Map<String, Double>>();
-            for (var each : answer.entries()) {
-                var entity = new HashMap<String, String>();
-                each.entity().forEach(part -> entity.put(part.entityType(), part.entityName()));
-                var values = new TreeMap<String, Double>();
-                each.values().forEach(quota -> values.put(quota.key(), quota.value()));
-                found.put(new ClientQuotaEntity(entity), values);
-            }
+            engine.quotas().describe(components, filter.strict()).forEach((entity, limits) ->
+                    found.put(new ClientQuotaEntity(new HashMap<>(entity)), new TreeMap<>(limits)));
             return found;
         }));
     }
@@ -106,17 +90,10 @@ final class ConfigCalls {
         var byEntity = new LinkedHashMap<ClientQuotaEntity, List<AlterClientQuotasRequest.Operation>>();
         for (ClientQuotaAlteration each : entries) {
             var ops = byEntity.computeIfAbsent(each.entity(), _ -> new ArrayList<>());
-            each.ops().forEach(op -> ops.add(new AlterClientQuotasRequest.Operation(
-                    op.key(), op.value() == null ? 0 : op.value(), op.value() == null)));
+            each.ops().forEach(op -> ops.add(AdminQuotas.change(op.key(), op.value())));
         }
-        var changes = new LinkedHashMap<ClientQuotaEntity, AlterClientQuotasRequest.Entry>();
-        byEntity.forEach((entity, ops) -> {
-            var parts = new ArrayList<AlterClientQuotasRequest.Entity>();
-            entity.entries().forEach((type, name) -> parts.add(new AlterClientQuotasRequest.Entity(type, name)));
-            changes.put(entity, new AlterClientQuotasRequest.Entry(parts, ops));
-        });
-        return new AlterClientQuotasResult(runner.bulk(options, new BulkUsers(engine.links())
-                .alterQuotas(changes, options.validateOnly()).checkedBy((entity, row) ->
-                        Refused.check(row.errorCode(), "quotas of " + entity.entries(), row.errorMessage()))));
+        return new AlterClientQuotasResult(runner.bulk(options, engine.quotas()
+                .alter(byEntity, ClientQuotaEntity::entries, options.validateOnly())
+                .naming(entity -> "quotas of " + entity.entries())));
     }
 }

@@ -8,40 +8,39 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import moldau.client.GroupDescription;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.ClassicGroupState;
 import moldau.client.common.KafkaFuture;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminGroups;
 import moldau.client.engine.admin.BulkCall;
-import moldau.client.engine.admin.BulkGroups;
-import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.GroupConversion;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.wire.Errors;
 import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.LeaveGroupResponse;
-import moldau.wire.message.StreamsGroupDescribeRequest;
 
 /// Implements the calls of [Admin] for groups and their committed offsets.
 final class GroupCalls {
     /// The reason in a LeaveGroup request is truncated to this many characters.
     private static final int REASON_MAX = 255;
 
-    private final moldau.client.Admin engine;
-    private final BulkGroups bulk;
+    private final ClusterAdmin engine;
+    private final AdminGroups bulk;
     private final CallRunner runner;
 
-    GroupCalls(moldau.client.Admin engine, CallRunner runner) {
+    GroupCalls(ClusterAdmin engine, CallRunner runner) {
         this.engine = engine;
-        this.bulk = new BulkGroups(engine.links());
+        this.bulk = engine.groups();
         this.runner = runner;
     }
 
     ListGroupsResult listGroups(ListGroupsOptions options) {
         return new ListGroupsResult(runner.later(options, () -> {
             var found = new ArrayList<GroupListing>();
-            var groups = engine.groups().list(
+            var groups = bulk.list(
                     texts(options.groupStates()), texts(options.types()));
             for (var each : groups) {
                 boolean isWanted = options.protocolTypes().isEmpty()
@@ -90,9 +89,9 @@ final class GroupCalls {
 
     DescribeStreamsGroupsResult describeStreamsGroups(
             Collection<String> groupIds, DescribeStreamsGroupsOptions options) {
-        var request = new StreamsGroupDescribeRequest(
-                new ArrayList<>(groupIds), options.includeAuthorizedOperations(), options.includeTopologyDescription());
-        return new DescribeStreamsGroupsResult(runner.bulk(options, bulk.describeStreams(request)
+        var call = bulk.describeStreams(
+                groupIds, options.includeAuthorizedOperations(), options.includeTopologyDescription());
+        return new DescribeStreamsGroupsResult(runner.bulk(options, call
                 .map((_, it) -> StreamsGroupViews.description(it.value(), it.coordinator()))));
     }
 
@@ -103,15 +102,14 @@ final class GroupCalls {
                 : given.substring(0, Math.min(given.length(), REASON_MAX));
         if (options.removeAll()) {
             return new RemoveMembersFromConsumerGroupResult(runner.done(options, () -> remove(groupId,
-                    engine.groups().describe(groupId,
-                            false).group().members().stream().map(each -> each.instance().isEmpty()
+                    bulk.describe(groupId, false).group().members().stream().map(each -> each.instance().isEmpty()
                             ? new LeaveGroupRequest.Member(each.id(), null, reason)
                             : new LeaveGroupRequest.Member("", each.instance(), reason)).toList())), Map.of());
         }
         var members = options.members().stream()
                 .map(each -> new LeaveGroupRequest.Member("", each.groupInstanceId(), reason)).toList();
         Map<MemberToRemove, KafkaFuture<Void>> named = runner.each(
-                options, options.members(), () -> engine.groups().leave(groupId, members), GroupCalls::removed);
+                options, options.members(), () -> bulk.leave(groupId, members), GroupCalls::removed);
         return new RemoveMembersFromConsumerGroupResult(Answers.all(named), named);
     }
 
@@ -124,7 +122,7 @@ final class GroupCalls {
 
     private Void remove(String group, List<LeaveGroupRequest.Member> members) {
         if (members.isEmpty()) return null;
-        for (var each : engine.groups().leave(group, members)) {
+        for (var each : bulk.leave(group, members)) {
             Refused.check(each.errorCode(),
                     "member " + Objects.requireNonNullElse(each.groupInstanceId(), each.memberId()), null);
         }
@@ -147,7 +145,7 @@ final class GroupCalls {
             Map<String, S> specs, Function<S, Collection<TopicPartition>> partitions, boolean isStable) {
         var wanted = new LinkedHashMap<String, Collection<TopicPartition>>();
         specs.forEach((group, spec) -> wanted.put(group, partitions.apply(spec)));
-        var offsets = new BulkOffsets(engine.links());
+        var offsets = engine.groupOffsets();
         return (isStable ? offsets.committedStable(wanted.keySet(), wanted::get) : offsets.committed(wanted.keySet()))
                 .map((group, found) -> GroupViews.offsets(found, wanted.get(group)));
     }
@@ -165,7 +163,7 @@ final class GroupCalls {
     private Map<TopicPartition, KafkaFuture<Void>> commit(
             String group, Map<TopicPartition, OffsetAndMetadata> offsets, AbstractOptions<?> options) {
         return runner.each(options, Set.of(group), offsets.keySet(),
-                () -> engine.groups().commitOffsets(group, offsets), GroupCalls::done);
+                () -> engine.groupOffsets().commitEach(group, offsets), GroupCalls::done);
     }
 
     DeleteConsumerGroupOffsetsResult deleteConsumerGroupOffsets(
@@ -181,7 +179,7 @@ final class GroupCalls {
     private Map<TopicPartition, KafkaFuture<Void>> forget(
             String group, Set<TopicPartition> partitions, AbstractOptions<?> options) {
         return runner.each(options, Set.of(group), partitions,
-                () -> engine.groups().deleteOffsets(group, partitions), GroupCalls::done);
+                () -> engine.groupOffsets().delete(group, partitions), GroupCalls::done);
     }
 
     private static Void done(Map<TopicPartition, Short> codes, TopicPartition partition) {

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import moldau.client.GroupDescription;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.common.GroupState;
 import moldau.client.common.GroupType;
 import moldau.client.common.Node;
 import moldau.client.common.acl.AclOperation;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.wire.message.ListGroupsResponse;
 
 /// Converts group coordinators' responses to the admin API's classes.
@@ -67,10 +67,10 @@ final class GroupViews {
     ///
     /// @param wanted null for all partitions that have an offset
     static Map<TopicPartition, OffsetAndMetadata> offsets(
-            Map<TopicPartition, Groups.Committed> committed, Collection<TopicPartition> wanted) {
+            Map<TopicPartition, Committed> committed, Collection<TopicPartition> wanted) {
         var found = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (TopicPartition each : wanted == null ? committed.keySet() : wanted) {
-            Groups.Committed at = committed.get(each);
+            Committed at = committed.get(each);
             found.put(each, at == null ? null : new OffsetAndMetadata(at.offset(),
                     at.leaderEpoch() < 0 ? Optional.empty() : Optional.of(at.leaderEpoch()), at.metadata()));
         }

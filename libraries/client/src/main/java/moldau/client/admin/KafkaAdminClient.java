@@ -26,6 +26,7 @@ import moldau.client.config.ClientKeys;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
@@ -34,7 +35,7 @@ import moldau.client.engine.metrics.TelemetryPush;
 public class KafkaAdminClient extends AdminClient {
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 
-    private final moldau.client.Admin engine;
+    private final ClusterAdmin engine;
     private final ClientRegistry registry;
     private final CallRunner runner;
     private final TopicCalls topicCalls;
@@ -60,7 +61,7 @@ public class KafkaAdminClient extends AdminClient {
         given.values().putIfAbsent(ClientKeys.DEFAULT_API_TIMEOUT_MS, Math.max(
                 AdminSettings.DEFAULT_API_TIMEOUT_MS.preset(), given.get(ConnectionSettings.REQUEST_TIMEOUT_MS)));
         try {
-            engine = moldau.client.Admin.open(given.texts());
+            engine = ClusterAdmin.open(given.texts());
         } catch (IllegalArgumentException e) {
             throw new ConfigException(e.getMessage());
         }
@@ -72,7 +73,7 @@ public class KafkaAdminClient extends AdminClient {
             throw e;
         }
         LinkMetrics.register(registry.group("admin-client-metrics"), engine.links());
-        telemetry = new TelemetryPush(engine.links(), engine.links()::bootstrap, registry,
+        telemetry = new TelemetryPush(engine.links(), engine::bootstrap, registry,
                 given.get(ConnectionSettings.ENABLE_METRICS_PUSH.preset(false)));
         runner = new CallRunner(engine.links(), given.get(AdminSettings.RETRIES));
         topicCalls = new TopicCalls(engine, runner);

@@ -16,19 +16,20 @@ import moldau.client.common.KafkaFuture;
 import moldau.client.common.TopicPartitionReplica;
 import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.Translation;
-import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.AdminLogDirs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeLogDirsResponse;
 
 /// Implements the calls of [Admin] for leader elections, reassignments and log directories.
 final class ReplicaCalls {
-    private final moldau.client.Admin engine;
-    private final BulkLogDirs logDirs;
+    private final ClusterAdmin engine;
+    private final AdminLogDirs logDirs;
     private final CallRunner runner;
 
-    ReplicaCalls(moldau.client.Admin engine, CallRunner runner) {
+    ReplicaCalls(ClusterAdmin engine, CallRunner runner) {
         this.engine = engine;
-        this.logDirs = new BulkLogDirs(engine.links());
+        this.logDirs = engine.logDirs();
         this.runner = runner;
     }
 
@@ -107,7 +108,7 @@ final class ReplicaCalls {
         var futures = new LinkedHashMap<TopicPartitionReplica, KafkaFuture<ReplicaLogDirInfo>>();
         replicas.stream().collect(Collectors.groupingBy(TopicPartitionReplica::brokerId)).forEach((broker, its) ->
                 futures.putAll(runner.each(options, its,
-                        () -> directories(engine.replicas().logDirs(broker)), ReplicaCalls::whereIs)));
+                        () -> directories(engine.logDirs().describe(broker)), ReplicaCalls::whereIs)));
         return new DescribeReplicaLogDirsResult(futures);
     }
 

@@ -7,25 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import moldau.client.Groups;
 import moldau.client.Refused;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.client.common.GroupState;
-import moldau.client.engine.admin.BulkGroups;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.AdminGroups;
+import moldau.client.engine.admin.AdminShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupConversion;
 
 /// The calls of [Admin] about share groups.
 final class ShareGroupCalls {
-    private final Groups groups;
-    private final BulkGroups bulk;
-    private final BulkShareOffsets shareOffsets;
+    private final AdminGroups bulk;
+    private final AdminShareOffsets shareOffsets;
     private final CallRunner runner;
 
-    ShareGroupCalls(moldau.client.Admin engine, CallRunner runner) {
-        this.groups = engine.groups();
-        this.bulk = new BulkGroups(engine.links());
-        this.shareOffsets = new BulkShareOffsets(engine.links());
+    ShareGroupCalls(ClusterAdmin engine, CallRunner runner) {
+        this.bulk = engine.groups();
+        this.shareOffsets = engine.shareOffsets();
         this.runner = runner;
     }
 
@@ -35,8 +33,8 @@ final class ShareGroupCalls {
             var found = described.value();
             List<ShareMemberDescription> members = found.members().stream()
                     .map(each -> new ShareMemberDescription(each.memberId(), Optional.ofNullable(each.rackId()),
-                            each.clientId(), each.clientHost(), new ShareMemberAssignment(ShareGroups.assigned(each)),
-                            each.memberEpoch()))
+                            each.clientId(), each.clientHost(),
+                            new ShareMemberAssignment(GroupConversion.assigned(each)), each.memberEpoch()))
                     .toList();
             return new ShareGroupDescription(group, members, GroupState.parse(found.groupState()),
                     described.coordinator(), found.groupEpoch(), found.assignmentEpoch(),
@@ -62,14 +60,14 @@ final class ShareGroupCalls {
             String groupId, Map<TopicPartition, Long> offsets, AlterShareGroupOffsetsOptions options) {
         Map<TopicPartition, Long> starts = Map.copyOf(offsets);
         return new AlterShareGroupOffsetsResult(runner.each(
-                options, starts.keySet(), () -> groups.shares().alterOffsets(groupId, starts), ShareGroupCalls::done));
+                options, starts.keySet(), () -> shareOffsets.alter(groupId, starts), ShareGroupCalls::done));
     }
 
     DeleteShareGroupOffsetsResult deleteShareGroupOffsets(
             String groupId, Set<String> topics, DeleteShareGroupOffsetsOptions options) {
         Set<String> names = Set.copyOf(topics);
         return new DeleteShareGroupOffsetsResult(runner.each(
-                options, names, () -> groups.shares().deleteOffsets(groupId, names), ShareGroupCalls::done));
+                options, names, () -> shareOffsets.delete(groupId, names), ShareGroupCalls::done));
     }
 
     private static <K> Void done(Map<K, Refused> refusals, K key) {

@@ -5,26 +5,28 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import moldau.client.TopicPartition;
+import moldau.client.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import moldau.client.common.TopicCollection;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.errors.UnsupportedVersionException;
+import moldau.client.engine.admin.AdminTopics;
 import moldau.client.engine.admin.BulkCall;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
-import moldau.wire.message.DeleteTopicsRequest;
 
 /// The calls of [Admin] about topics and their offsets.
 final class TopicCalls {
-    private final moldau.client.Admin engine;
+    private final ClusterAdmin engine;
     private final CallRunner runner;
 
-    TopicCalls(moldau.client.Admin engine, CallRunner runner) {
+    TopicCalls(ClusterAdmin engine, CallRunner runner) {
         this.engine = engine;
         this.runner = runner;
     }
@@ -50,12 +52,12 @@ final class TopicCalls {
                 made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));
     }
 
-    private BulkTopics bulk(AbstractOptions<?> options) {
-        return new BulkTopics(engine.links(), timeoutMs(options));
+    private AdminTopics bulk(AbstractOptions<?> options) {
+        return engine.topics().within(timeoutMs(options));
     }
 
     private int timeoutMs(AbstractOptions<?> options) {
-        return Objects.requireNonNullElse(options.timeoutMs(), (int) engine.links().timeoutMs());
+        return Objects.requireNonNullElse(options.timeoutMs(), (int) engine.timeoutMs());
     }
 
     private static CreateTopicsRequest.Topic row(NewTopic topic) {
@@ -76,16 +78,14 @@ final class TopicCalls {
         if (topics instanceof TopicCollection.TopicNameCollection byName) {
             return DeleteTopicsResult.ofTopicNames(runner.bulk(options, bulk(options).delete(byName.topicNames())));
         }
-        return DeleteTopicsResult.ofTopicIds(runner.bulk(options, bulk(options).delete(
-                ((TopicCollection.TopicIdCollection) topics).topicIds(),
-                id -> new DeleteTopicsRequest.Topic(null, TopicViews.uuid(id)),
-                gone -> TopicViews.uuid(gone.topicId()))));
+        return DeleteTopicsResult.ofTopicIds(runner.bulk(options,
+                bulk(options).deleteByIds(((TopicCollection.TopicIdCollection) topics).topicIds(), TopicViews::uuid)));
     }
 
     ListTopicsResult listTopics(ListTopicsOptions options) {
         return new ListTopicsResult(runner.later(options, () -> {
             var found = new TreeMap<String, TopicListing>();
-            for (var each : engine.topics()) {
+            for (var each : engine.topics().list()) {
                 boolean isWanted = options.shouldListInternal() || !each.isInternal();
                 if (isWanted) found.put(each.name(),
                         new TopicListing(each.name(), TopicViews.uuid(each.topicId()), each.isInternal()));
@@ -110,8 +110,9 @@ final class TopicCalls {
 
     CreatePartitionsResult createPartitions(
             Map<String, NewPartitions> newPartitions, CreatePartitionsOptions options) {
-        var wanted = new LinkedHashMap<String, BulkTopics.Growth>();
-        newPartitions.forEach((name, it) -> wanted.put(name, new BulkTopics.Growth(it.totalCount(), it.assignments())));
+        var wanted = new LinkedHashMap<String, AdminTopics.Growth>();
+        newPartitions.forEach((name, it) ->
+                wanted.put(name, new AdminTopics.Growth(it.totalCount(), it.assignments())));
         return new CreatePartitionsResult(
                 runner.bulk(options, bulk(options).createPartitions(wanted, options.validateOnly())));
     }
@@ -120,15 +121,17 @@ final class TopicCalls {
             Map<TopicPartition, RecordsToDelete> recordsToDelete, DeleteRecordsOptions options) {
         var before = new TreeMap<TopicPartition, Long>();
         recordsToDelete.forEach((partition, records) -> before.put(partition, records.beforeOffset()));
-        var requests = new DeleteRecordsRequests(before, timeoutMs(options));
-        return new DeleteRecordsResult(runner.bulk(options, requests.toLeaders(engine.links(), before.keySet())));
+        var call = engine.offsets().within(timeoutMs(options)).deleteRecords(before);
+        return new DeleteRecordsResult(runner.bulk(options, call.map((_, start) -> new DeletedRecords(start))));
     }
 
     ListOffsetsResult listOffsets(
             Map<TopicPartition, OffsetSpec> topicPartitionOffsets, ListOffsetsOptions options) {
         var wanted = new LinkedHashMap<TopicPartition, Long>();
         topicPartitionOffsets.forEach((partition, spec) -> wanted.put(partition, spec.timestamp()));
-        var requests = new ListOffsetsRequests(wanted, options.isolationLevel().id(), timeoutMs(options));
-        return new ListOffsetsResult(runner.bulk(options, requests.toLeaders(engine.links(), wanted.keySet())));
+        var call = engine.offsets().within(timeoutMs(options))
+                .list(wanted.keySet(), wanted::get, options.isolationLevel().id());
+        return new ListOffsetsResult(runner.bulk(options, call.map((_, it) -> new ListOffsetsResultInfo(
+                it.offset(), it.timestampMs(), Optional.of(it.leaderEpoch()).filter(epoch -> epoch >= 0)))));
     }
 }

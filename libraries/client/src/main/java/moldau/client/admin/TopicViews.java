@@ -15,10 +15,10 @@ import moldau.client.common.Node;
 import moldau.client.common.TopicPartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.acl.AclOperation;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeTopicPartitionsResponse;
-import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
 /// Looks up topics, and converts brokers' responses to the admin API's classes.
@@ -29,12 +29,12 @@ final class TopicViews {
 
     /// The description or error of each topic by name, and the cluster's brokers by id.
     record Described(Map<String, DescribeTopicPartitionsResponse.Topic> topics, Map<Integer, Node> nodes) {
-        static Described of(moldau.client.Admin engine, Collection<String> names) {
+        static Described of(ClusterAdmin engine, Collection<String> names) {
             var topics = new LinkedHashMap<String, DescribeTopicPartitionsResponse.Topic>();
             if (names.isEmpty()) return new Described(topics, Map.of());
-            for (var each : engine.describeTopics(List.copyOf(names))) topics.put(each.name(), each);
+            for (var each : engine.topics().describe(List.copyOf(names))) topics.put(each.name(), each);
             var nodes = new HashMap<Integer, Node>();
-            for (var each : engine.describeCluster().brokers()) nodes.put(each.brokerId(), node(each));
+            for (var each : engine.nodes().describe().brokers()) nodes.put(each.brokerId(), node(each));
             return new Described(topics, nodes);
         }
 
@@ -86,11 +86,9 @@ final class TopicViews {
 
     /// Looks up the names of topics, and then describes them. Blocks.
     static Map<Uuid, CompletableFuture<TopicDescription>> byIds(
-            moldau.client.Admin engine, List<Uuid> ids, boolean withOperations) {
-        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
-                .withTopics(ids.stream().map(each -> new MetadataRequest.Topic(uuid(each), null)).toList());
+            ClusterAdmin engine, List<Uuid> ids, boolean withOperations) {
         var named = new HashMap<Uuid, MetadataResponse.Topic>();
-        for (var each : engine.links().askAny(request, MetadataResponse.class).topics()) {
+        for (var each : engine.topics().byIds(ids.stream().map(TopicViews::uuid).toList())) {
             named.put(uuid(each.topicId()), each);
         }
         var described = CompletableFuture.completedFuture(Described.of(engine, named.values().stream()

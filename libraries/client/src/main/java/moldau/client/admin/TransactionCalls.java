@@ -2,24 +2,22 @@ package moldau.client.admin;
 
 import java.util.Collection;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
-import moldau.client.engine.admin.BulkTransactions;
+import moldau.client.engine.admin.AdminTransactions;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// The calls of [Admin] about producers and their transactions.
 final class TransactionCalls {
-    private final moldau.client.Admin engine;
-    private final BulkTransactions bulk;
+    private final AdminTransactions bulk;
     private final CallRunner runner;
 
-    TransactionCalls(moldau.client.Admin engine, CallRunner runner) {
-        this.engine = engine;
-        this.bulk = new BulkTransactions(engine.links());
+    TransactionCalls(ClusterAdmin engine, CallRunner runner) {
+        this.bulk = engine.transactions();
         this.runner = runner;
     }
 
     DescribeProducersResult describeProducers(
             Collection<TopicPartition> partitions, DescribeProducersOptions options) {
-        int broker = options.brokerId().orElse(TransactionStates.LEADER);
+        int broker = options.brokerId().orElse(AdminTransactions.LEADER);
         return new DescribeProducersResult(runner.bulk(options,
                 bulk.producers(partitions, broker).map((_, found) -> TransactionViews.producers(found))));
     }
@@ -32,12 +30,12 @@ final class TransactionCalls {
 
     ListTransactionsResult listTransactions(ListTransactionsOptions options) {
         return new ListTransactionsResult(runner.later(options, () ->
-                TransactionViews.listed(engine.transactions().list(TransactionViews.request(options)))));
+                TransactionViews.listed(bulk.list(TransactionViews.filter(options)))));
     }
 
     AbortTransactionResult abortTransaction(AbortTransactionSpec spec, AbortTransactionOptions options) {
         return new AbortTransactionResult(runner.later(options, () -> {
-            engine.transactions().abort(
+            bulk.abort(
                     spec.topicPartition(), spec.producerId(), spec.producerEpoch(), spec.coordinatorEpoch());
             return null;
         }));
@@ -51,7 +49,7 @@ final class TransactionCalls {
     TerminateTransactionResult forceTerminateTransaction(
             String transactionalId, TerminateTransactionOptions options) {
         return new TerminateTransactionResult(runner.later(options, () -> {
-            engine.transactions().terminate(transactionalId);
+            bulk.fence(transactionalId);
             return null;
         }));
     }

@@ -9,10 +9,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
 import moldau.client.common.KafkaFuture;
+import moldau.client.engine.admin.AdminTransactions;
 import moldau.wire.message.DescribeProducersResponse;
-import moldau.wire.message.ListTransactionsRequest;
 
 /// Converts between the admin API's classes for transactions and the protocol's messages.
 final class TransactionViews {
@@ -31,7 +30,7 @@ final class TransactionViews {
         return new DescribeProducersResult.PartitionProducerState(found);
     }
 
-    static TransactionDescription description(TransactionStates.Described found) {
+    static TransactionDescription description(AdminTransactions.Described found) {
         var it = found.transaction();
         var partitions = new TreeSet<TopicPartition>();
         for (var topic : it.topics()) {
@@ -43,18 +42,16 @@ final class TransactionViews {
                 startMs < 0 ? OptionalLong.empty() : OptionalLong.of(startMs), partitions);
     }
 
-    static ListTransactionsRequest request(ListTransactionsOptions options) {
-        return ListTransactionsRequest.DEFAULT
-                .withStateFilters(options.filteredStates().stream().map(TransactionState::toString).toList())
-                .withProducerIdFilters(List.copyOf(options.filteredProducerIds()))
-                .withDurationFilter(options.filteredDuration())
-                .withTransactionalIdPattern(options.filteredTransactionalIdPattern());
+    static AdminTransactions.Filter filter(ListTransactionsOptions options) {
+        return new AdminTransactions.Filter(options.filteredStates().stream().map(TransactionState::toString).toList(),
+                List.copyOf(options.filteredProducerIds()), options.filteredDuration(),
+                options.filteredTransactionalIdPattern());
     }
 
     /// Groups the listed transactions by the broker id of their coordinator.
-    static Map<Integer, KafkaFuture<Collection<TransactionListing>>> listed(List<TransactionStates.Listed> all) {
+    static Map<Integer, KafkaFuture<Collection<TransactionListing>>> listed(List<AdminTransactions.Listed> all) {
         var byBroker = new TreeMap<Integer, Collection<TransactionListing>>();
-        for (TransactionStates.Listed each : all) {
+        for (AdminTransactions.Listed each : all) {
             var it = each.transaction();
             byBroker.computeIfAbsent(each.coordinator(), _ -> new ArrayList<>()).add(new TransactionListing(
                     it.transactionalId(), it.producerId(), TransactionState.parse(it.transactionState())));

@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.client.common.errors.UnacceptableCredentialException;
 import moldau.client.common.errors.UnsupportedSaslMechanismException;
+import moldau.client.engine.admin.CredentialChange;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
 
 /// Converts between the admin API's classes for SCRAM credentials and the protocol's messages.
 final class UserViews {
     private UserViews() {}
 
-    static AlterUserScramCredentialsRequest request(List<UserScramCredentialAlteration> alterations) {
+    static CredentialChange change(List<UserScramCredentialAlteration> alterations) {
         var upsertions = new ArrayList<AlterUserScramCredentialsRequest.Upsertion>();
         var deletions = new ArrayList<AlterUserScramCredentialsRequest.Deletion>();
         for (UserScramCredentialAlteration each : alterations) {
@@ -24,7 +25,7 @@ final class UserViews {
                 default -> throw new IllegalArgumentException("Unsupported operation: " + each.getClass().getName());
             }
         }
-        return AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(upsertions).withDeletions(deletions);
+        return new CredentialChange(upsertions, deletions);
     }
 
     private static AlterUserScramCredentialsRequest.Upsertion upsertion(UserScramCredentialUpsertion wanted) {

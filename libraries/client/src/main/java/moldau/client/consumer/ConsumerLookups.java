@@ -7,24 +7,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import moldau.client.Admin;
 import moldau.client.ClusterView;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
 import moldau.client.common.PartitionInfo;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.Given;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
 import moldau.client.engine.consumer.TopicRefusal;
 import moldau.wire.Errors;
 
 /// A consumer's lookups of offsets and metadata, which do not depend on its assignment.
 final class ConsumerLookups {
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final BlockingCalls patience;
     private final byte isolation;
     private final boolean makesTopics;
 
-    ConsumerLookups(Admin admin, BlockingCalls patience, Given given) {
+    ConsumerLookups(ClusterAdmin admin, BlockingCalls patience, Given given) {
         this.admin = admin;
         this.patience = patience;
         this.isolation = (byte) (given.get(ConsumerSettings.ISOLATION_LEVEL).equals("read_committed") ? 1 : 0);
@@ -36,7 +38,8 @@ final class ConsumerLookups {
             String groupId, Set<TopicPartition> partitions, Duration timeout) {
         if (partitions.isEmpty()) return Map.of();
         List<TopicPartition> asked = List.copyOf(partitions);
-        var all = patience.ask(timeout, "committed offsets", () -> admin.groups().committedStable(groupId, asked));
+        var all = patience.ask(timeout, "committed offsets",
+                () -> admin.groupOffsets().committedStable(groupId, asked));
         var found = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (TopicPartition each : partitions) {
             var committed = all.get(each);
@@ -56,22 +59,22 @@ final class ConsumerLookups {
         return found;
     }
 
-    /// @param edge [Admin#EARLIEST] or [Admin#LATEST]
+    /// @param edge [AdminOffsets#EARLIEST] or [AdminOffsets#LATEST]
     Map<TopicPartition, Long> edges(Collection<TopicPartition> partitions, long edge, Duration timeout) {
         var wanted = new HashMap<TopicPartition, Long>();
         for (TopicPartition each : partitions) wanted.put(each, edge);
         var found = new HashMap<TopicPartition, Long>();
-        positions(wanted, timeout, edge == Admin.EARLIEST ? "first offsets" : "end offsets")
+        positions(wanted, timeout, edge == AdminOffsets.EARLIEST ? "first offsets" : "end offsets")
                 .forEach((partition, at) -> found.put(partition, at.offset()));
         return found;
     }
 
     /// Looks up offsets. With a timeout of zero, it returns an empty map instead of failing.
-    private Map<TopicPartition, Admin.Position> positions(
+    private Map<TopicPartition, ListedOffset> positions(
             Map<TopicPartition, Long> wanted, Duration timeout, String what) {
         if (wanted.isEmpty() || timeout.isZero()) return Map.of();
         Map<TopicPartition, Long> copy = Map.copyOf(wanted);
-        return patience.ask(timeout, what, () -> admin.offsets(copy, isolation));
+        return patience.ask(timeout, what, () -> admin.offsets().at(copy, isolation));
     }
 
     private static Optional<Integer> epoch(int epoch) {
@@ -79,7 +82,7 @@ final class ConsumerLookups {
     }
 
     Cluster topics(Duration timeout) {
-        return patience.ask(timeout, "its topics", () -> ClusterView.of(admin.links().metadata(null, false)));
+        return patience.ask(timeout, "its topics", () -> ClusterView.of(admin.topics().withBrokers(null)));
     }
 
     /// @return empty if there is no such topic

@@ -9,7 +9,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import moldau.client.Admin;
 import moldau.client.ClusterView;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
@@ -25,6 +24,7 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.Given;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
@@ -111,7 +111,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private Cluster clusterOf(Collection<String> topics) {
-        return ClusterView.of(engine.admin().links().metadata(List.copyOf(topics), false));
+        return ClusterView.of(engine.admin().topics().withBrokers(List.copyOf(topics)));
     }
 
     private ConsumerGroupMetadata whoAmI() {
@@ -470,7 +470,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private Map<TopicPartition, Long> fetchStarts(Collection<TopicPartition> partitions, Duration timeout) {
-        return guard.use(() -> lookups.edges(partitions, Admin.EARLIEST, timeout));
+        return guard.use(() -> lookups.edges(partitions, AdminOffsets.EARLIEST, timeout));
     }
 
     @Override
@@ -485,7 +485,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     private Map<TopicPartition, Long> fetchEnds(Collection<TopicPartition> partitions, Duration timeout) {
         return guard.use(() -> {
-            Map<TopicPartition, Long> ends = lookups.edges(partitions, Admin.LATEST, timeout);
+            Map<TopicPartition, Long> ends = lookups.edges(partitions, AdminOffsets.LATEST, timeout);
             engine.updateLag(ends);
             return ends;
         });

@@ -32,8 +32,6 @@ import moldau.wire.message.Api;
 import moldau.wire.message.ApiVersionsResponse;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.FetchRequest;
-import moldau.wire.message.FindCoordinatorRequest;
-import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.JoinGroupRequest;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
@@ -237,7 +235,7 @@ public final class Links implements AutoCloseable {
         return timeoutMs;
     }
 
-    int requestTimeoutMs() {
+    public int requestTimeoutMs() {
         return requestTimeoutMs;
     }
 
@@ -587,31 +585,7 @@ public final class Links implements AutoCloseable {
         return all;
     }
 
-    /// Which broker coordinates a group, once it does. Blocks.
-    public Endpoint coordinator(String group) {
-        var it = coordinatorOf(group);
-        return new Endpoint(it.host(), it.port());
-    }
-
-    /// As above, with the broker's id.
-    public FindCoordinatorResponse.Coordinator coordinatorOf(String group) {
-        long deadlineMs = nowMs() + timeoutMs;
-        while (true) {
-            FindCoordinatorRequest request = FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of(group));
-            FindCoordinatorResponse answer = askAny(request, FindCoordinatorResponse.class);
-            var it = answer.coordinators().getFirst();
-            if (it.errorCode() == Errors.NONE) return it;
-            boolean again = Errors.retriable(it.errorCode()) && nowMs() + RETRY_MS < deadlineMs;
-            if (!again || !pause(null)) throw new Refused(it.errorCode(), "group " + group, it.errorMessage());
-        }
-    }
-
-    /// The apis and versions a broker offers. Blocks.
-    public Map<Api, ApiVersionsResponse.ApiVersion> versions(Endpoint at) {
-        return await(askVersions(at));
-    }
-
-    /// As [#versions], without waiting.
+    /// The apis and versions a broker offers.
     public CompletableFuture<Map<Api, ApiVersionsResponse.ApiVersion>> askVersions(Endpoint at) {
         // Any request makes the link ask first; a cluster is described by controllers, too.
         return ask(at, DescribeClusterRequest.DEFAULT).thenCompose(_ -> {

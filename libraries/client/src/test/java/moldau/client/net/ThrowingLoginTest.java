@@ -17,7 +17,7 @@ import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.login.AppConfigurationEntry;
 import moldau.base.fault.Malformed;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.errors.TimeoutException;
@@ -146,7 +146,7 @@ class ThrowingLoginTest {
     void aFactoryOfEnginesFailsOneHandshake(Throwable thrown) throws IOException {
         int kind = kinds().stream().map(Object::getClass).toList().indexOf(thrown.getClass());
         try (var broker = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-                var admin = Admin.open(Map.of("bootstrap.servers", "127.0.0.1:" + broker.getLocalPort(), "kind",
+                var admin = ClusterAdmin.open(Map.of("bootstrap.servers", "127.0.0.1:" + broker.getLocalPort(), "kind",
                         "" + kind, "security.protocol", "SSL", "ssl.engine.factory.class", Engines.class.getName()))) {
             assertTrue(assertThrows(Refused.class, admin.links()::brokers).isByTls());
             assertFalse(admin.links().failure().hasHappened());

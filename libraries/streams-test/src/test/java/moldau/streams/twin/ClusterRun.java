@@ -1,5 +1,7 @@
 package moldau.streams.twin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,21 +17,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
-import moldau.client.Groups;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.common.utils.Time;
-import moldau.streams.KafkaStreams;
-import moldau.streams.Topology;
-import moldau.wire.batch.Header;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.CloseOptions;
 import moldau.streams.CloseOptions.GroupMembershipOperation;
+import moldau.streams.KafkaStreams;
+import moldau.streams.Topology;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import moldau.wire.batch.Header;
 
 /// Runs the program of a seed with our library on a node: three instances that come, go and come back while records
 /// arrive. The topics `a`, `b`, `t`, `u`, `g` and `out-N` are its own for that time.
@@ -40,7 +43,7 @@ final class ClusterRun implements AutoCloseable {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(120);
 
     private final String address;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Producer producer;
     private final Path home;
     private final Random random;
@@ -56,7 +59,7 @@ final class ClusterRun implements AutoCloseable {
     ClusterRun(String address, Path home, Random random, Properties settings, Function<Properties, Topology> program,
             boolean mayCrash) {
         this.address = address;
-        this.admin = Admin.open(Map.of("bootstrap.servers", address));
+        this.admin = ClusterAdmin.open(Map.of("bootstrap.servers", address));
         this.producer = Producer.open(Map.of("bootstrap.servers", address, "linger.ms", "0"));
         this.home = home;
         this.random = random;
@@ -103,7 +106,7 @@ final class ClusterRun implements AutoCloseable {
     }
 
     private void create(String topic, int partitions) {
-        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of("retention.ms", "-1")), false);
+        admin.topics().create(new TopicSpec(topic, partitions, (short) 1, Map.of("retention.ms", "-1")), false);
     }
 
     private void write(String topic) {
@@ -164,11 +167,11 @@ final class ClusterRun implements AutoCloseable {
     private void awaitCommits() throws InterruptedException {
         long untilNanos = System.nanoTime() + PATIENCE_NANOS;
         while (!failure.isDone()) {
-            Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(applicationId());
+            Map<TopicPartition, Committed> committed = admin.groupOffsets().committed(applicationId());
             List<TopicPartition> inputs = partitions();
             inputs.removeIf(each -> !INPUTS.contains(each.topic())
                     && (!each.topic().startsWith(applicationId()) || each.topic().endsWith("-changelog")));
-            Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets(inputs, Admin.LATEST));
+            Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets().at(inputs, AdminOffsets.LATEST));
             open.entrySet().removeIf(each -> each.getValue()
                     == (committed.containsKey(each.getKey()) ? committed.get(each.getKey()).offset() : 0));
             if (open.isEmpty()) return;
@@ -183,7 +186,7 @@ final class ClusterRun implements AutoCloseable {
 
     private List<TopicPartition> partitions() {
         List<TopicPartition> all = new ArrayList<>();
-        for (var topic : admin.topics()) {
+        for (var topic : admin.topics().list()) {
             if (topic.isInternal()) continue;
             for (int i = 0; i < topic.partitions().size(); i++) all.add(new TopicPartition(topic.name(), i));
         }
@@ -199,7 +202,7 @@ final class ClusterRun implements AutoCloseable {
         }
         try (Consumer consumer = Consumer.open(Map.of("bootstrap.servers", address,
                 "isolation.level", "read_committed", "fetch.max.wait.ms", "10"))) {
-            Map<TopicPartition, Long> ends = admin.offsets(all, Admin.LATEST);
+            Map<TopicPartition, Long> ends = admin.offsets().at(all, AdminOffsets.LATEST);
             consumer.assign(all);
             for (TopicPartition each : all) consumer.seek(each, 0);
             long untilNanos = System.nanoTime() + PATIENCE_NANOS;
@@ -233,7 +236,7 @@ final class ClusterRun implements AutoCloseable {
         while (instances[0].state() == KafkaStreams.State.REBALANCING && System.nanoTime() < untilNanos) {
             Thread.sleep(15);
         }
-        admin.deleteTopic(INPUTS.get(random.nextInt(INPUTS.size())));
+        admin.topics().delete(INPUTS.get(random.nextInt(INPUTS.size())));
         return failure.get(PATIENCE_NANOS, TimeUnit.NANOSECONDS);
     }
 
@@ -250,7 +253,7 @@ final class ClusterRun implements AutoCloseable {
     public void close() {
         try (admin; producer) {
             stopAll();
-            for (var topic : admin.topics()) if (!topic.isInternal()) admin.deleteTopic(topic.name());
+            for (var topic : admin.topics().list()) if (!topic.isInternal()) admin.topics().delete(topic.name());
         }
     }
 

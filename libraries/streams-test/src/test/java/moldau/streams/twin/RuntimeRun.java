@@ -16,13 +16,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
-import moldau.client.Groups;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.twin.RuntimeLibrary.Instance;
 import moldau.streams.twin.RuntimePlan.Part;
 import moldau.streams.twin.RuntimeStep.Row;
@@ -45,7 +47,7 @@ final class RuntimeRun implements AutoCloseable {
     private final String id;
     private final String address;
     private final Path home;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Producer producer;
     private final Consumer reader;
     private final Map<Integer, Instance> instances = new HashMap<>();
@@ -58,7 +60,7 @@ final class RuntimeRun implements AutoCloseable {
         this.id = id;
         this.address = address;
         this.home = home;
-        this.admin = Admin.open(Map.of("bootstrap.servers", address));
+        this.admin = ClusterAdmin.open(Map.of("bootstrap.servers", address));
         this.producer = Producer.open(Map.of("bootstrap.servers", address, "linger.ms", "1"));
         this.reader = Consumer.open(Map.of("bootstrap.servers", address, "isolation.level", "read_committed",
                 "fetch.max.wait.ms", "20", "auto.offset.reset", "earliest"));
@@ -111,7 +113,7 @@ final class RuntimeRun implements AutoCloseable {
     }
 
     private void create(String topic, int partitions) {
-        admin.createTopic(new Admin.NewTopic(topic(topic), partitions, (short) 1, Map.of("retention.ms", "-1")), false);
+        admin.topics().create(new TopicSpec(topic(topic), partitions, (short) 1, Map.of("retention.ms", "-1")), false);
     }
 
     private String topic(String name) {
@@ -158,7 +160,7 @@ final class RuntimeRun implements AutoCloseable {
         for (int i = 0; i < 8; i++) writeExpiring("deleted", "x".repeat(FETCH_BYTES));
         long firstKept = writeExpiring("kept", "" + keptCount++);
         writeExpiring("kept", "" + keptCount++);
-        admin.deleteRecords(Map.of(partition(RuntimePlan.EXPIRING), firstKept));
+        admin.offsets().deleteRecords(Map.of(partition(RuntimePlan.EXPIRING), firstKept)).await().all();
         gate.opened().complete(null);
         if (!instances.isEmpty()) awaitCommits();
     }
@@ -174,7 +176,7 @@ final class RuntimeRun implements AutoCloseable {
             long first = writeExpiring("probe", "");
             until("a probe is committed", () -> {
                 writeExpiring("probe", "");
-                return next(admin.groups().committed(id), partition(RuntimePlan.EXPIRING)) > first;
+                return next(admin.groupOffsets().committed(id), partition(RuntimePlan.EXPIRING)) > first;
             });
         }
         until("all is committed", this::isAllCommitted);
@@ -184,7 +186,7 @@ final class RuntimeRun implements AutoCloseable {
     /// Results are written before their inputs are committed. So nothing is left to do if no record that is there after
     /// the commits were read comes behind them.
     private boolean isAllCommitted() {
-        Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(id);
+        Map<TopicPartition, Committed> committed = admin.groupOffsets().committed(id);
         Map<TopicPartition, Long> from = new HashMap<>();
         for (String topic : topics()) {
             boolean isInput = topic.equals(topic(RuntimePlan.EVENTS)) || topic.equals(topic(RuntimePlan.TABLE));
@@ -196,18 +198,18 @@ final class RuntimeRun implements AutoCloseable {
         return !committed.isEmpty() && read(from).isEmpty();
     }
 
-    private static long next(Map<TopicPartition, Groups.Committed> committed, TopicPartition partition) {
+    private static long next(Map<TopicPartition, Committed> committed, TopicPartition partition) {
         return committed.containsKey(partition) ? committed.get(partition).offset() : 0;
     }
 
     private List<String> topics() {
-        return admin.topics().stream().map(each -> each.name())
+        return admin.topics().list().stream().map(each -> each.name())
                 .filter(each -> each.startsWith(id + ".") || each.startsWith(id + "-")).toList();
     }
 
     /// The committed records from these offsets to where their partitions end now.
     private List<Received> read(Map<TopicPartition, Long> from) {
-        Map<TopicPartition, Long> ends = new HashMap<>(admin.offsets(from.keySet(), Admin.LATEST));
+        Map<TopicPartition, Long> ends = new HashMap<>(admin.offsets().at(from.keySet(), AdminOffsets.LATEST));
         ends.entrySet().removeIf(each -> from.get(each.getKey()) >= each.getValue());
         List<Received> found = new ArrayList<>();
         reader.assign(ends.keySet());
@@ -226,7 +228,8 @@ final class RuntimeRun implements AutoCloseable {
         for (int look = 0; !isSo.getAsBoolean(); look++) {
             mustNotHaveFailed();
             if (System.nanoTime() > untilNanos) {
-                throw new AssertionError(id + " waited in vain until " + what + ": " + admin.groups().committed(id));
+                throw new AssertionError(id + " waited in vain until " + what + ": "
+                        + admin.groupOffsets().committed(id));
             }
             for (Instance each : look % 8 == 2 ? instances.values() : List.<Instance>of()) {
                 each.memory().forEach((name, bytes) -> memoryMax.merge(name, bytes, Math::max));
@@ -266,7 +269,7 @@ final class RuntimeRun implements AutoCloseable {
         try (admin; producer; reader) {
             witness.gate.opened().complete(null);
             instances.values().forEach(each -> each.close(true));
-            topics().forEach(admin::deleteTopic);
+            topics().forEach(admin.topics()::delete);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.backup.Backup;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -51,7 +51,7 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     private final Supplier<Map<String, String>> settings;
-    private final Map<Job, Admin> admins = new EnumMap<>(Job.class);
+    private final Map<Job, ClusterAdmin> admins = new EnumMap<>(Job.class);
     private Producer producer;
     private boolean isClosed;
 
@@ -69,17 +69,17 @@ public final class NodeConnection implements AutoCloseable {
     /// so a client that was not let in is replaced by one with the files as they are now.
     ///
     /// @throws Unreachable while the node starts or stops
-    public synchronized Admin admin(Job job) {
-        if (admins.get(job) instanceof Admin known
-                && (known.links().failure().hasHappened() || known.links().wasTurnedAway())) {
+    public synchronized ClusterAdmin admin(Job job) {
+        if (admins.get(job) instanceof ClusterAdmin known
+                && (known.hasFailed() || known.links().wasTurnedAway())) {
             disconnect(job);
         }
-        return admins.computeIfAbsent(job, _ -> open(job, job.adminSettings, Admin::open));
+        return admins.computeIfAbsent(job, _ -> open(job, job.adminSettings, ClusterAdmin::open));
     }
 
     /// Works with the job's admin client. A job that lacks its permission connects anew the next time, because the
     /// node's principal may have changed with its keys.
-    public <T> T ask(Job job, Function<Admin, T> work) {
+    public <T> T ask(Job job, Function<ClusterAdmin, T> work) {
         try {
             return work.apply(admin(job));
         } catch (Refused e) {
@@ -90,7 +90,7 @@ public final class NodeConnection implements AutoCloseable {
 
     /// Closes the job's clients. They open again when they are needed.
     public synchronized void disconnect(Job job) {
-        if (admins.remove(job) instanceof Admin admin) admin.close();
+        if (admins.remove(job) instanceof ClusterAdmin admin) admin.close();
         if (job == Job.WATCH) closeProducer();
     }
 

@@ -3,9 +3,9 @@ package moldau.server.lag;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.state.group.GroupSnapshot;
 import moldau.status.GroupPosition;
 import moldau.status.LagScope;
@@ -20,7 +20,7 @@ final class KnownAssignments {
     private List<GroupSnapshot> earlier = List.of();
 
     /// Blocks.
-    void update(Admin admin, int broker, List<GroupSnapshot> groups) {
+    void update(ClusterAdmin admin, int broker, List<GroupSnapshot> groups) {
         var next = new HashMap<String, Known>();
         var changed = new HashMap<String, GroupSnapshot>();
         for (GroupSnapshot each : groups) {

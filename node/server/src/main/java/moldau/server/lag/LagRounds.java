@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Containment;
-import moldau.client.Admin;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -57,7 +57,7 @@ final class LagRounds implements AutoCloseable {
     /// Returns the lags in the order of the groups' names. Blocks.
     ///
     /// @throws Unreachable if the node cannot reach itself, which would leave all lag unknown
-    List<GroupLag> next(Admin admin, ClusterImage image, List<GroupSnapshot> groups) {
+    List<GroupLag> next(ClusterAdmin admin, ClusterImage image, List<GroupSnapshot> groups) {
         assignments.update(admin, nodeId, groups);
         queues.refresh(groups.stream().map(GroupSnapshot::listing).filter(GroupPosition::isQueue)
                 .map(ListGroupsResponse.Group::groupId).collect(Collectors.toSet()), image);
@@ -101,7 +101,7 @@ final class LagRounds implements AutoCloseable {
     }
 
     /// Asks where members fetch the partitions that have records, but no commit.
-    private MemberFetches fetches(Admin admin, List<GroupSnapshot> groups, LogBounds bounds) {
+    private MemberFetches fetches(ClusterAdmin admin, List<GroupSnapshot> groups, LogBounds bounds) {
         var members = new HashMap<String, List<Member>>();
         var topics = new HashSet<String>();
         for (GroupSnapshot group : groups) {

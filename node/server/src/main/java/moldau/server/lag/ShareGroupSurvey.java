@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import moldau.base.Containment;
 import moldau.base.os.JobGuard;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -56,7 +56,7 @@ final class ShareGroupSurvey implements AutoCloseable {
     }
 
     private void measure(Set<String> groups, ClusterImage image) {
-        Admin admin = cluster.admin(Job.QUEUE_LAG);
+        ClusterAdmin admin = cluster.admin(Job.QUEUE_LAG);
         var positions = new HashMap<String, GroupPosition>();
         for (String each : groups) {
             try {

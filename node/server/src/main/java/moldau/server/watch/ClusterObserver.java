@@ -5,7 +5,6 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,8 +17,9 @@ import moldau.base.Containment;
 import moldau.base.os.JobGuard;
 import moldau.broker.Vitals;
 import moldau.broker.config.NodeSettings;
-import moldau.client.Admin;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminLogDirs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
 import moldau.server.watch.Observation.DiskRoom;
@@ -31,7 +31,6 @@ import moldau.state.cluster.TopicImage;
 import moldau.status.EachBroker;
 import moldau.status.GroupSurvey;
 import moldau.status.GroupSurvey.AllGroupStats;
-import moldau.wire.message.DescribeLogDirsRequest;
 import moldau.wire.message.DescribeLogDirsResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,7 +100,7 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     /// @param offsets null if the cluster has no groups yet
-    private AllGroupStats groups(Admin admin, TopicImage offsets, List<Integer> brokers) {
+    private AllGroupStats groups(ClusterAdmin admin, TopicImage offsets, List<Integer> brokers) {
         if (offsets == null) return AllGroupStats.NONE;
         AllGroupStats groups = survey.look(admin, brokers);
         // The list of groups is incomplete if a partition of the offsets topic has no leader.
@@ -128,12 +127,11 @@ final class ClusterObserver implements AutoCloseable {
         return disks;
     }
 
-    private List<DiskRoom> disksOf(Admin admin, List<Integer> brokers) {
+    private List<DiskRoom> disksOf(ClusterAdmin admin, List<Integer> brokers) {
         var disks = new ArrayList<DiskRoom>();
-        var requests = new HashMap<Integer, DescribeLogDirsRequest>();
-        for (int each : brokers) requests.put(each, DescribeLogDirsRequest.DEFAULT.withTopics(List.of()));
-        requests.remove(settings.nodeId());
-        EachBroker.ask(admin, requests, DescribeLogDirsResponse.class).forEach((broker, answer) -> {
+        List<Integer> others = brokers.stream().filter(each -> each != settings.nodeId()).toList();
+        EachBroker.ask(admin, others, _ -> admin.logDirs().describeRequest(AdminLogDirs.Detail.NONE))
+                .forEach((broker, answer) -> {
             for (DescribeLogDirsResponse.LogDir each : answer.results()) {
                 if (each.totalBytes() <= 0) continue;
                 disks.add(new DiskRoom(broker, each.logDir(), each.usableBytes(), each.totalBytes()));

@@ -21,9 +21,8 @@ import moldau.base.metrics.Readings;
 import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
 import moldau.broker.Node;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
 import moldau.state.cluster.ClusterImage;
@@ -72,7 +71,7 @@ public final class NodeBalancer implements AutoCloseable {
     /// Null until the first tick, as `client` is until the first survey.
     private Balancer balancer;
     private BalanceClient client;
-    private Admin clientAdmin;
+    private ClusterAdmin clientAdmin;
     private long surveyedMs = nowMs();
     private long failingSinceMs = NEVER;
     private State loggedState = State.BALANCED;
@@ -155,9 +154,9 @@ public final class NodeBalancer implements AutoCloseable {
         }
     }
 
-    private MoveOrders surveyAndOrder(Admin admin, BalancePolicy policy) {
+    private MoveOrders surveyAndOrder(ClusterAdmin admin, BalancePolicy policy) {
         long beganMs = nowMs();
-        if (admin != clientAdmin) client = new BalanceClient(admin.links(), true);
+        if (admin != clientAdmin) client = new BalanceClient(admin, true);
         clientAdmin = admin;
         ClusterLayout layout = await(client.survey());
         MoveOrders orders = balancer.see(layout, policy, isInCharge, nowMs(), System.currentTimeMillis());
@@ -171,8 +170,7 @@ public final class NodeBalancer implements AutoCloseable {
     }
 
     private <T> T await(CompletableFuture<T> answer) {
-        Links links = clientAdmin.links();
-        return links.await(answer, links.nowMs() + WAIT_MS_MAX);
+        return clientAdmin.await(answer, clientAdmin.nowMs() + WAIT_MS_MAX);
     }
 
     /// An election or a restart interrupts a survey now and then, so only a lasting failure is reported.

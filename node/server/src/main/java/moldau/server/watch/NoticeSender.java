@@ -14,10 +14,10 @@ import moldau.base.Web;
 import moldau.base.fault.WebFault;
 import moldau.base.os.OsWeb;
 import moldau.base.os.UrlAuthority;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.net.Wait;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
@@ -88,7 +88,7 @@ final class NoticeSender implements AutoCloseable {
             throws InterruptedException, ExecutionException {
         try {
             if (!cluster.producer().knows(topic)) {
-                cluster.admin(Job.WATCH).createTopic(new Admin.NewTopic(topic, 1, (short) -1, Map.of()), false);
+                cluster.admin(Job.WATCH).topics().create(new TopicSpec(topic, 1, (short) -1, Map.of()), false);
             }
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_ALREADY_EXISTS) LOG.debug("The topic {} was not made", topic, e);

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import moldau.backup.Backup;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
+import moldau.client.engine.stored.StoredBatches;
 import moldau.registry.store.SchemaStore;
 import moldau.server.Server;
 import moldau.server.client.NodeConnection.Job;
@@ -66,8 +68,8 @@ class NodeConnectionTest {
 
             password.set("new");
             store.current();
-            Admin admin = cluster.admin(Job.REGISTRY);
-            assertNull(admin.topic("absent"));
+            ClusterAdmin admin = cluster.admin(Job.REGISTRY);
+            assertNull(admin.topics().find("absent"));
             assertSame(admin, cluster.admin(Job.REGISTRY));
         }
     }
@@ -81,7 +83,8 @@ class NodeConnectionTest {
 
             password.set("new");
             cluster.write(Event.of("warnings", null, VALUE));
-            assertEquals(1L, cluster.admin(Job.BACKUP).offsets(List.of(partition), Admin.LATEST).get(partition));
+            assertEquals(1L,
+                    cluster.admin(Job.BACKUP).offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition));
         }
     }
 
@@ -91,7 +94,7 @@ class NodeConnectionTest {
         try (NodeConnection cluster = connection()) {
             TopicPartition partition = create(cluster, "throttled");
             cluster.write(Event.of("throttled", null, VALUE));
-            Admin admin = cluster.admin(Job.BACKUP);
+            ClusterAdmin admin = cluster.admin(Job.BACKUP);
             var quota = new AlterClientQuotasRequest.Entry(
                     List.of(new AlterClientQuotasRequest.Entity("client-id", Backup.CLIENT_ID)),
                     List.of(new AlterClientQuotasRequest.Operation("consumer_byte_rate", 1_000, false)));
@@ -110,7 +113,7 @@ class NodeConnectionTest {
     }
 
     private static TopicPartition create(NodeConnection cluster, String topic) {
-        cluster.admin(Job.BACKUP).createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+        cluster.admin(Job.BACKUP).topics().create(new TopicSpec(topic, 1, (short) 1, Map.of()), false);
         return new TopicPartition(topic, 0);
     }
 }

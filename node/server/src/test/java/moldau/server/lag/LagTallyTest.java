@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.base.metrics.Exposition;
 import moldau.base.metrics.Recent;
-import moldau.client.GroupDescription;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.TopicPartition;
 import moldau.state.group.GroupSnapshot;
 import moldau.state.group.offsets.TopicOffsets;

@@ -15,7 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.server.client.NodeConnection;
 import moldau.status.Warning;
 import moldau.wire.message.FindCoordinatorRequest;
@@ -57,7 +58,7 @@ class LastingFailuresTest {
     private static void watch(Node node, BlockingQueue<String> posted) throws InterruptedException {
         var connection = Map.of("bootstrap.servers", node.listeners().stream().filter(each -> !each.controller())
                 .findFirst().orElseThrow().bound().toString());
-        try (Admin admin = Admin.open(connection); var own = new NodeConnection(() -> connection);
+        try (ClusterAdmin admin = ClusterAdmin.open(connection); var own = new NodeConnection(() -> connection);
                 var watch = new NodeWatch(node, own)) {
             assertEquals(List.of(), node.vitals().ailments());
             while (node.vitals().ailments().isEmpty()) {
@@ -80,7 +81,7 @@ class LastingFailuresTest {
             watch.look(now + 70_000);
             assertEquals(begin, posted.take());
 
-            admin.createTopic(new Admin.NewTopic("__consumer_offsets", 1, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec("__consumer_offsets", 1, (short) 1, Map.of()), false);
             assertEquals(List.of(), node.vitals().ailments());
             watch.look(now + 70_000 + OpenWarnings.CALM_MS);
             assertTrue(posted.take().startsWith(begin.replace("}]", ",\"endsAt\":")));

@@ -22,11 +22,12 @@ import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.history.HistorySample;
 import moldau.history.Measure;
 import moldau.history.Measured;
@@ -86,10 +87,10 @@ class NodeWatchTest {
                 .findFirst().orElseThrow().bound().toString());
         long began = System.currentTimeMillis() / STEP * STEP;
         long now = began;
-        try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection);
+        try (ClusterAdmin admin = ClusterAdmin.open(connection); Producer producer = Producer.open(connection);
                 Consumer consumer = Consumer.open(connection)) {
-            admin.createTopic(new Admin.NewTopic("orders", 1, (short) 1, Map.of()), false);
-            for (String each : List.of("bill \"ing\"", "test-1")) admin.groups().commit(each, Map.of(ORDERS, 0L));
+            admin.topics().create(new TopicSpec("orders", 1, (short) 1, Map.of()), false);
+            for (String each : List.of("bill \"ing\"", "test-1")) admin.groupOffsets().commit(each, Map.of(ORDERS, 0L));
             String begin;
             int written = 0;
             try (var own = new NodeConnection(() -> connection); var watch = new NodeWatch(node, own)) {
@@ -115,7 +116,7 @@ class NodeWatchTest {
             try (var own = new NodeConnection(() -> connection); var again = new NodeWatch(node, own)) {
                 again.look(now);
                 again.look(now += STEP);
-                admin.groups().commit("bill \"ing\"", Map.of(ORDERS, (long) written));
+                admin.groupOffsets().commit("bill \"ing\"", Map.of(ORDERS, (long) written));
                 while (Files.exists(data.resolve(WarningsFile.NAME))) again.look(now += 10 * STEP);
                 String end = posted.take();
                 assertTrue(end.contains("\"event\":\"end\",\"id\":\"group-falls-behind/bill \\\"ing\\\"\""), end);
@@ -132,8 +133,8 @@ class NodeWatchTest {
         }
     }
 
-    private static List<String> read(Consumer consumer, Admin admin, int count) throws InterruptedException {
-        while (admin.topics().stream().noneMatch(each -> each.name().equals("warnings"))) Thread.sleep(10);
+    private static List<String> read(Consumer consumer, ClusterAdmin admin, int count) throws InterruptedException {
+        while (admin.topics().list().stream().noneMatch(each -> each.name().equals("warnings"))) Thread.sleep(10);
         var partition = new TopicPartition("warnings", 0);
         consumer.assign(List.of(partition));
         consumer.seek(partition, 0);

@@ -15,7 +15,10 @@ import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
 import moldau.base.settings.Secret;
 import moldau.client.Refused;
-import moldau.client.Users;
+import moldau.client.engine.admin.AclRow;
+import moldau.client.engine.admin.AdminAcls;
+import moldau.client.engine.admin.AdminUsers;
+import moldau.client.engine.admin.BulkCall;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -29,12 +32,6 @@ import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
-import moldau.wire.message.CreateAclsRequest;
-import moldau.wire.message.CreateAclsResponse;
-import moldau.wire.message.DeleteAclsRequest;
-import moldau.wire.message.DeleteAclsResponse;
-import moldau.wire.message.DescribeAclsRequest;
-import moldau.wire.message.DescribeAclsResponse;
 
 /// The API for SCRAM users and ACLs. An ACL, called a rule here, has the fields of `moldau acl ls -o json`.
 final class AccessApi {
@@ -68,22 +65,15 @@ final class AccessApi {
         var users = new ArrayList<Map<String, Object>>();
         cluster.admin().users().describe(List.of()).forEach((name, mechanisms) -> users.add(Map.of("name", name,
                 "mechanisms", mechanisms.keySet().stream().map(ScramMechanism::saslName).sorted().toList())));
-        var answer = cluster.admin().links().askAny(DescribeAclsRequest.DEFAULT
-                .withResourceTypeFilter(ResourceType.ANY.code()).withResourceNameFilter(null)
-                .withPatternTypeFilter(PatternType.ANY.code()).withPrincipalFilter(null).withHostFilter(null)
-                .withOperation(AclOperation.ANY.code()).withPermissionType(AclPermission.ANY.code()),
-                DescribeAclsResponse.class);
+        var answer = cluster.admin().acls().describeRequest(AclRow.ANY).await();
         boolean areObeyed = answer.errorCode() != Errors.SECURITY_DISABLED;
-        if (areObeyed) check(answer.errorCode(), answer.errorMessage());
         var rules = new ArrayList<Map<String, Object>>();
-        for (var resource : answer.resources()) {
-            for (var each : resource.acls()) {
-                rules.add(Map.of("principal", each.principal(), "host", each.host(), "name", resource.resourceName(),
-                        "permission", word(AclPermission.of(each.permissionType())),
-                        "operation", word(AclOperation.of(each.operation())),
-                        "resource", word(ResourceType.of(resource.resourceType())),
-                        "pattern", word(PatternType.of(resource.patternType()))));
-            }
+        for (AclRow each : areObeyed ? AdminAcls.listed(answer) : List.<AclRow>of()) {
+            rules.add(Map.of("principal", each.principal(), "host", each.host(), "name", each.resourceName(),
+                    "permission", word(AclPermission.of(each.permissionType())),
+                    "operation", word(AclOperation.of(each.operation())),
+                    "resource", word(ResourceType.of(each.resourceType())),
+                    "pattern", word(PatternType.of(each.patternType()))));
         }
         return Map.of("users", users, "rules", rules, "obeyed", areObeyed);
     }
@@ -95,7 +85,7 @@ final class AccessApi {
         String name = given.text("name");
         call.audit().changes(Activity.UPDATE, new Resource("user", name));
         var password = new Secret(given.text("password"));
-        Users users = cluster.admin().users();
+        AdminUsers users = cluster.admin().users();
         Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
         if (known != null && !given.flag("replace")) throw new Refusal(409, "user " + name + " already exists");
         (known == null ? Map.of(ScramMechanism.SHA_512, ITERATIONS) : known)
@@ -106,7 +96,7 @@ final class AccessApi {
     private void removeUser(Call call) throws IOException {
         String name = JsonBody.of(call.body()).text("name");
         call.audit().changes(Activity.DELETE, new Resource("user", name));
-        Users users = cluster.admin().users();
+        AdminUsers users = cluster.admin().users();
         Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
         if (known == null) throw new Refusal(404, "user " + name + " does not exist");
         for (ScramMechanism each : known.keySet()) users.remove(name, each);
@@ -114,8 +104,9 @@ final class AccessApi {
     }
 
     private void grant(Call call) throws IOException {
-        var rules = rules(call, Activity.CREATE).stream().map(it -> it.withHost(Addresses.forAcl(it.host()))
-                .withPrincipal(PrincipalName.typed(it.principal()).toString())).toList();
+        var rules = rules(call, Activity.CREATE).stream().map(it -> new AclRow(it.resourceType(), it.resourceName(),
+                it.patternType(), PrincipalName.typed(it.principal()).toString(), Addresses.forAcl(it.host()),
+                it.operation(), it.permissionType())).toList();
         AclFlaws flaws = AclFlaws.of(cluster.admin());
         var warnings = new LinkedHashSet<String>();
         for (var each : rules) {
@@ -123,30 +114,22 @@ final class AccessApi {
                 if (flaw.isCertain()) throw new Refusal(400, flaw.text());
                 warnings.add(flaw.text());
             });
-            AclFlaws.ofName(each.resourceType(), each.resourcePatternType(), each.resourceName())
-                    .ifPresent(warnings::add);
+            AclFlaws.ofName(each.resourceType(), each.patternType(), each.resourceName()).ifPresent(warnings::add);
         }
-        var answer = cluster.admin().links().askAny(
-                CreateAclsRequest.DEFAULT.withCreations(rules), CreateAclsResponse.class);
-        for (var each : answer.results()) check(each.errorCode(), each.errorMessage());
+        carryOut(cluster.admin().acls().create(rules, it -> it));
         SmallAnswer.send(call, warnings.isEmpty() ? Map.of() : Map.of("warning", String.join("; ", warnings)));
     }
 
     private void revoke(Call call) throws IOException {
-        List<CreateAclsRequest.Creation> rules = rules(call, Activity.DELETE);
-        var answer = cluster.admin().links().askAny(DeleteAclsRequest.DEFAULT.withFilters(rules.stream()
-                .map(each -> new DeleteAclsRequest.Filter(each.resourceType(), each.resourceName(),
-                        each.resourcePatternType(), each.principal(), each.host(), each.operation(),
-                        each.permissionType())).toList()), DeleteAclsResponse.class);
-        for (var each : answer.filterResults()) check(each.errorCode(), each.errorMessage());
+        carryOut(cluster.admin().acls().delete(rules(call, Activity.DELETE), it -> it));
         SmallAnswer.send(call, Map.of());
     }
 
-    private static List<CreateAclsRequest.Creation> rules(Call call, Activity activity) throws IOException {
+    private static List<AclRow> rules(Call call, Activity activity) throws IOException {
         List<JsonBody> rules = JsonBody.of(call.body()).objects("rules");
         if (rules.isEmpty()) throw new Refusal(400, "'rules' must contain at least one ACL");
         call.audit().changes(activity, new Resource("acl", rules.getFirst().text("name")).with("acls", rules.size()));
-        return rules.stream().map(each -> new CreateAclsRequest.Creation(
+        return rules.stream().map(each -> new AclRow(
                 named(ResourceType.values(), each, "resource").code(), each.text("name"),
                 named(PatternType.values(), each, "pattern").code(), each.text("principal"), each.text("host", "*"),
                 named(AclOperation.values(), each, "operation").code(),
@@ -164,10 +147,12 @@ final class AccessApi {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static void check(short code, String words) {
-        if (code == Errors.SECURITY_DISABLED) {
+    private static void carryOut(BulkCall<AclRow, ?> change) {
+        try {
+            change.await().all();
+        } catch (Refused refused) {
+            if (refused.code() != Errors.SECURITY_DISABLED) throw refused;
             throw new Refusal(409, "ACLs are off: set authorizer.class.name on every node.");
         }
-        if (code != Errors.NONE) throw new Refused(code, "ACLs", words);
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.http.CallerClients;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
@@ -83,7 +83,7 @@ final class BackwardSearch {
     ///        distant cluster would spend its time on short stretches.
     /// @param partitionCount of the whole topic
     Found read(long knownStretch, int partitionCount) {
-        Map<TopicPartition, Long> logStarts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
+        Map<TopicPartition, Long> logStarts = cluster.admin().offsets().at(reached.keySet(), AdminOffsets.EARLIEST);
         SearchBounds bounds = search.bounds();
         Map<TopicPartition, Long> starts = bounds.starts(cluster.admin(), logStarts, reached);
         reached.replaceAll(bounds::end);

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.http.CallerClients;
 import moldau.status.Outage;
-import moldau.wire.conversation.Link;
 import moldau.wire.message.DescribeClusterResponse;
 
 /// Finds out which brokers respond, so that no page waits for one that does not. The metadata cannot say: it lists a
@@ -45,10 +45,10 @@ final class BrokerReachability {
     synchronized Outage outage() {
         if (last != null && System.nanoTime() - lastNanos < EVERY_NANOS) return last;
         boolean isRecent = last != null && System.nanoTime() - lastNanos < RECENT_NANOS;
-        Admin admin = cluster.quickAdmin();
+        ClusterAdmin admin = cluster.quickAdmin();
         var next = new HashMap<Integer, Ping>();
         var fenced = new TreeSet<Integer>();
-        var brokers = admin.registeredBrokers().brokers();
+        var brokers = admin.nodes().registeredBrokers().brokers();
         for (DescribeClusterResponse.Broker each : brokers) {
             if (each.isFenced()) {
                 fenced.add(each.brokerId());
@@ -72,10 +72,10 @@ final class BrokerReachability {
     }
 
     /// A broker that refuses the request has responded all the same.
-    private static Ping ping(Admin admin, Endpoint at, Standing before) {
-        return new Ping(at, admin.links().ask(at, Link.HELLO)
-                .handle((_, why) -> why instanceof Unreachable ? Standing.SILENT : Standing.PRESENT),
-                System.nanoTime(), before);
+    private static Ping ping(ClusterAdmin admin, Endpoint at, Standing before) {
+        return new Ping(at, admin.nodes().featuresRequest().sendTo(at)
+                .handle((_, why) -> BulkCall.unwrapped(why) instanceof Unreachable ? Standing.SILENT
+                : Standing.PRESENT), System.nanoTime(), before);
     }
 
     private Outage tally(Set<Integer> fenced) {

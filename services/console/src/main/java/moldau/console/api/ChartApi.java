@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.stored.TimeLookup;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.RecordReader;
@@ -44,7 +44,7 @@ final class ChartApi {
     private Feed chart(Call call) {
         call.audit().reads();
         ChartTally tally = tally(call);
-        List<TopicPartition> partitions = cluster.admin().partitions(call.part("topic"));
+        List<TopicPartition> partitions = cluster.admin().topics().partitions(call.part("topic"));
         RecordSearch.Terms terms = RecordSearch.Terms.of(call);
         ServiceMemory memory = call.memory();
         return sink -> {

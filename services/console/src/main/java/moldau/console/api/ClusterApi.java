@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
-import moldau.client.Quorum;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Refusal;
@@ -210,7 +210,7 @@ final class ClusterApi {
         Map<Integer, Share> measured = views.unlessOutage(shares::get);
         if (measured == null) shares.refreshSoon();
         Map<Integer, Share> known = measured == null ? shares(view, false) : measured;
-        Quorum.Status quorum = views.unlessOutage(this::quorum);
+        AdminQuorum.Status quorum = views.unlessOutage(this::quorum);
         boolean showsOwnQuorum = quorum == null && outage.quorum() != null && cluster.mayDescribe();
         call.json(json -> {
             json.writeStartObject();
@@ -230,7 +230,7 @@ final class ClusterApi {
     }
 
     /// Describes the controller quorum. Returns null if the request is refused, or if there is no active controller.
-    private Quorum.Status quorum() {
+    private AdminQuorum.Status quorum() {
         if (views.outage().hasNoController()) return null;
         try {
             // Apache Kafka's controller logs each refusal as an error, and pages ask every few seconds.
@@ -241,7 +241,7 @@ final class ClusterApi {
     }
 
     private List<Integer> silentVoters() {
-        Quorum.Status status = quorum();
+        AdminQuorum.Status status = quorum();
         if (status == null) return List.of();
         return status.partition().currentVoters().stream().filter(each -> isSilent(each, status.partition()))
                 .map(DescribeQuorumResponse.ReplicaState::replicaId).toList();
@@ -349,7 +349,7 @@ final class ClusterApi {
     /// Returns a broker's settings, or an empty list if the caller is not authorized to read them.
     private List<DescribeConfigsResponse.Config> configs(String broker) {
         try {
-            return cluster.quickAdmin().configs(Admin.BROKER, broker, null);
+            return cluster.quickAdmin().configs().of(AdminConfigs.BROKER, broker, null);
         } catch (Refused e) {
             if (e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) return List.of();
             throw e;

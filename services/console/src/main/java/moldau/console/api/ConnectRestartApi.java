@@ -68,13 +68,13 @@ final class ConnectRestartApi {
     /// Only a worker's own settings name its config topic, so the usual names are tried.
     private String configTopicBeside(String statusTopic) {
         return Stream.of("configs", "config").map(word -> statusTopic.replaceFirst("(.*)status(es)?", "$1" + word))
-                .filter(each -> cluster.quickAdmin().topic(each) != null).findFirst()
+                .filter(each -> cluster.quickAdmin().topics().find(each) != null).findFirst()
                 .orElseThrow(() -> new Refusal(404, "Enter the workers' config.storage.topic."));
     }
 
     /// Keeps the request out of a topic that only has a similar name.
     private boolean holdsConnector(Call call, String topic, String name) {
-        List<TopicPartition> partitions = cluster.quickAdmin().partitions(topic);
+        List<TopicPartition> partitions = cluster.quickAdmin().topics().partitions(topic);
         if (partitions.size() != 1) return false;
         byte[] key = ("connector-" + name).getBytes(UTF_8);
         var exists = new AtomicBoolean();
@@ -96,7 +96,7 @@ final class ConnectRestartApi {
     private void sendAndAwaitRestart(Call call, Event request, String statusTopic, String name) {
         try (var _ = ReadBudget.SCANS.enter(); RecordReader reader = cluster.lookupReader(call.memory(), Map.of())) {
             Consumer consumer = reader.consumer();
-            List<TopicPartition> partitions = cluster.quickAdmin().partitions(statusTopic);
+            List<TopicPartition> partitions = cluster.quickAdmin().topics().partitions(statusTopic);
             consumer.assign(partitions);
             consumer.endOffsets(partitions).forEach(consumer::seek);
             RecordApi.send(cluster, request);

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.wire.message.DescribeGroupsResponse;
 
@@ -29,13 +29,13 @@ record ConnectWorkers(Map<String, Members> groups, boolean isComplete) {
     record Members(Set<String> workers, boolean isComplete) {}
 
     /// Blocks while the coordinators are asked.
-    static ConnectWorkers ask(Admin admin, boolean seesAllGroups) {
+    static ConnectWorkers ask(ClusterAdmin admin, boolean seesAllGroups) {
         List<String> names = admin.groups().list(List.of(), List.of()).stream()
                 .filter(each -> each.protocolType().equals(PROTOCOL_TYPE)).map(each -> each.groupId()).toList();
         var groups = new HashMap<String, Members>();
         for (String name : names.subList(0, Math.min(GROUPS_MAX, names.size()))) {
             try {
-                groups.put(name, members(admin.groups().classic(name, false).members()));
+                groups.put(name, members(admin.groups().describeClassic(name).members()));
             } catch (Refused _) {
                 // The caller may list this group but not describe it, or the group has just been deleted.
                 groups.put(name, new Members(Set.of(), false));

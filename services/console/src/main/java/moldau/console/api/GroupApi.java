@@ -12,10 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Refusal;
@@ -89,8 +90,8 @@ final class GroupApi {
     private record Described(GroupDescription group, GroupPosition position, QueueFacts queue) {}
 
     private Described described(String name) {
-        Admin admin = cluster.admin();
-        var share = admin.groups().shares().find(name);
+        ClusterAdmin admin = cluster.admin();
+        var share = admin.groups().findShare(name);
         if (share != null) {
             return new Described(GroupPosition.asConsumers(share), GroupPosition.ofQueue(admin, name),
                     QueueFacts.of(admin, name));
@@ -105,7 +106,7 @@ final class GroupApi {
         Described described = views.unlessOutage(topics, () -> described(name));
         if (described == null) throw new Refusal(503, "the group's coordinator, or a leader, does not respond");
         GroupDescription group = described.group;
-        Map<TopicPartition, Groups.Committed> committed = described.position.offsets();
+        Map<TopicPartition, Committed> committed = described.position.offsets();
         var owners = new HashMap<TopicPartition, String>();
         var all = new TreeSet<>(described.position.partitions());
         for (GroupDescription.Member member : group.members()) {
@@ -131,7 +132,7 @@ final class GroupApi {
             json.writeEndArray();
             json.writeArrayPropertyStart("partitions");
             for (TopicPartition each : all) {
-                Groups.Committed at = committed.get(each);
+                Committed at = committed.get(each);
                 long end = ends.getOrDefault(each, -1L);
                 PartitionLag lag = lags.getOrDefault(each, PartitionLag.unknown(each, -1, end));
                 json.writeStartObject();
@@ -166,7 +167,7 @@ final class GroupApi {
     /// fetched, because older end offsets would understate the lag.
     private Map<TopicPartition, Long> ends(Set<TopicPartition> partitions, TopicView known) {
         return Objects.requireNonNullElse(views.unlessOutage(() -> LeaderOffsets.of(cluster.admin(),
-                views.reachable().stream().filter(partitions::contains).toList(), Admin.LATEST)), known.ends());
+                views.reachable().stream().filter(partitions::contains).toList(), AdminOffsets.LATEST)), known.ends());
     }
 
     private void delete(Call call) throws IOException {

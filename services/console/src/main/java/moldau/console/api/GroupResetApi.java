@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import moldau.client.Groups;
+import moldau.client.engine.admin.AdminGroups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
@@ -97,8 +97,8 @@ final class GroupResetApi {
     }
 
     private int members(String name) {
-        Groups groups = cluster.admin().groups();
-        var queue = groups.shares().find(name);
+        AdminGroups groups = cluster.admin().groups();
+        var queue = groups.findShare(name);
         try {
             return queue != null ? queue.members().size() : groups.describe(name).members().size();
         } catch (Refused e) {

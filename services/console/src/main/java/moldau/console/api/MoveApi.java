@@ -23,10 +23,11 @@ import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.Obstacle;
 import moldau.balance.plan.PlannedMove;
 import moldau.balance.plan.Planner;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.Replicas;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminReplicas;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -70,7 +71,7 @@ final class MoveApi {
     private Map<String, Object> progress() {
         // Apache Kafka's controller would log the refusal as an error.
         if (!cluster.mayDescribe()) return Map.of("denied", CallerClients.NEEDS_DESCRIBE);
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         var moving = admin.replicas().moving();
         Map<TopicPartition, Map<Integer, Long>> sizes = ReplicaCensus.sizes(admin, moving.keySet());
         Map<TopicPartition, MoveThrottles.Mark> marks = marks(admin, moving.keySet());
@@ -97,11 +98,11 @@ final class MoveApi {
     }
 
     /// Why the partitions that are shown are moving, as far as the caller may read the settings of their topics.
-    private static Map<TopicPartition, MoveThrottles.Mark> marks(Admin admin, Set<TopicPartition> moving) {
+    private static Map<TopicPartition, MoveThrottles.Mark> marks(ClusterAdmin admin, Set<TopicPartition> moving) {
         var marks = new HashMap<TopicPartition, MoveThrottles.Mark>();
         for (String topic : moving.stream().limit(SHOWN_MAX).map(TopicPartition::topic).distinct().toList()) {
             try {
-                for (var each : admin.configs(Admin.TOPIC, topic,
+                for (var each : admin.configs().of(AdminConfigs.TOPIC, topic,
                         List.of(ThrottleSettings.LEADER_REPLICAS, ThrottleSettings.FOLLOWER_REPLICAS))) {
                     marks.putAll(MoveThrottles.marks(topic, ThrottleSettings.entries(each.value())));
                 }
@@ -217,8 +218,8 @@ final class MoveApi {
     /// that ends with the plan, or when its user logs out.
     private void begin(Call call, CommandedMoves moves, BalancePlan plan, boolean raisesInSync) {
         moves.begin(plan);
-        var refusals = new TreeMap<TopicPartition, Replicas.Outcome>();
-        moves.refused().forEach((name, why) -> refusals.put(name, new Replicas.Outcome(why.code(), why.words())));
+        var refusals = new TreeMap<TopicPartition, AdminReplicas.Outcome>();
+        moves.refused().forEach((name, why) -> refusals.put(name, new AdminReplicas.Outcome(why.code(), why.words())));
         if (!refusals.isEmpty()) moves.abandon();
         running = moves;
         Runnable release = call.holdClients();
@@ -249,10 +250,10 @@ final class MoveApi {
 
     private void cancel(Call call) throws IOException {
         if (running instanceof CommandedMoves moves) moves.abandon();
-        Replicas replicas = cluster.admin().replicas();
+        AdminReplicas replicas = cluster.admin().replicas();
         var off = new HashMap<TopicPartition, List<Integer>>();
         for (TopicPartition each : replicas.moving().keySet()) off.put(each, List.of());
-        if (!off.isEmpty()) check(replicas.move(off), Set.of(Errors.NO_REASSIGNMENT_IN_PROGRESS));
+        if (!off.isEmpty()) check(replicas.move(off, true), Set.of(Errors.NO_REASSIGNMENT_IN_PROGRESS));
         done(call);
     }
 
@@ -262,12 +263,12 @@ final class MoveApi {
         done(call);
     }
 
-    private static void check(Map<TopicPartition, Replicas.Outcome> outcomes, Set<Short> harmless) {
+    private static void check(Map<TopicPartition, AdminReplicas.Outcome> outcomes, Set<Short> harmless) {
         var refused = outcomes.entrySet().stream()
                 .filter(each -> each.getValue().error() != Errors.NONE && !harmless.contains(each.getValue().error()))
                 .toList();
         if (refused.isEmpty()) return;
-        Replicas.Outcome first = refused.getFirst().getValue();
+        AdminReplicas.Outcome first = refused.getFirst().getValue();
         throw new Refusal(first.error() == Errors.CLUSTER_AUTHORIZATION_FAILED ? 403 : 409,
                 refused.size() + " partitions were rejected, for example "
                 + refused.getFirst().getKey() + ": " + first.words());

@@ -3,10 +3,12 @@ package moldau.console.api;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.AdminShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.DeadLetterSetup;
 import moldau.status.LeaderOffsets;
 import moldau.wire.Errors;
@@ -18,7 +20,7 @@ import tools.jackson.core.JsonGenerator;
 /// @param deadLetterTopic empty if the group has none, and null if the caller may not read the group's settings
 /// @param deadLetters the records that the dead-letter topic holds, from all groups that write to it
 /// @param flaw why failed jobs would be discarded; null if they would not
-record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long deliveryLimit, long lockMs,
+record QueueFacts(Map<TopicPartition, AdminShareOffsets.Standing> partitions, long deliveryLimit, long lockMs,
         String deadLetterTopic, long deadLetters, String flaw) {
     private static final String LIMIT = "share.delivery.count.limit";
     private static final String LOCK = "share.record.lock.duration.ms";
@@ -26,14 +28,14 @@ record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long del
     private static final long UNKNOWN = -1;
 
     /// Requests the group's settings and offsets from the cluster. Blocks.
-    static QueueFacts of(Admin admin, String group) {
+    static QueueFacts of(ClusterAdmin admin, String group) {
         var settings = new HashMap<String, String>();
-        for (var each : admin.configs(Admin.GROUP, List.of(group), List.of(LIMIT, LOCK, TOPIC))
+        for (var each : admin.configs().ofEach(AdminConfigs.GROUP, List.of(group), List.of(LIMIT, LOCK, TOPIC))
                 .getOrDefault(group, List.of())) {
             settings.put(each.name(), each.value() == null ? "" : each.value().strip());
         }
         String topic = settings.get(TOPIC);
-        return new QueueFacts(admin.groups().shares().offsets(group, null), number(settings.get(LIMIT)),
+        return new QueueFacts(admin.shareOffsets().offsets(group, null), number(settings.get(LIMIT)),
                 number(settings.get(LOCK)), topic, topic == null || topic.isEmpty() ? UNKNOWN : records(admin, topic),
                 DeadLetterSetup.flaw(admin, group));
     }
@@ -42,11 +44,11 @@ record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long del
         return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : UNKNOWN;
     }
 
-    private static long records(Admin admin, String topic) {
+    private static long records(ClusterAdmin admin, String topic) {
         try {
-            List<TopicPartition> all = admin.partitions(topic);
-            Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, all, Admin.EARLIEST);
-            Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, starts.keySet(), Admin.LATEST);
+            List<TopicPartition> all = admin.topics().partitions(topic);
+            Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, all, AdminOffsets.EARLIEST);
+            Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, starts.keySet(), AdminOffsets.LATEST);
             return ends.size() < all.size() ? UNKNOWN
                     : all.stream().mapToLong(each -> ends.get(each) - starts.get(each)).sum();
         } catch (Refused refused) {
@@ -59,8 +61,9 @@ record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long del
         var begun = partitions.values().stream().filter(each -> each.start() >= 0).toList();
         json.writeObjectPropertyStart("queue");
         json.writeNumberProperty("unfinished", begun.stream().anyMatch(each -> each.lag() < 0) ? UNKNOWN
-                : begun.stream().mapToLong(ShareGroups.Standing::lag).sum());
-        json.writeNumberProperty("redeliveries", begun.stream().mapToLong(ShareGroups.Standing::redeliveries).sum());
+                : begun.stream().mapToLong(AdminShareOffsets.Standing::lag).sum());
+        json.writeNumberProperty("redeliveries",
+                begun.stream().mapToLong(AdminShareOffsets.Standing::redeliveries).sum());
         json.writeNumberProperty("deliveryLimit", deliveryLimit);
         json.writeNumberProperty("lockMs", lockMs);
         json.writeStringProperty("deadLetterTopic", deadLetterTopic);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Refused;
+import moldau.client.engine.admin.AdminQuotas;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -17,9 +17,6 @@ import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.registry.json.PlainJson;
 import moldau.wire.message.AlterClientQuotasRequest;
-import moldau.wire.message.AlterClientQuotasResponse;
-import moldau.wire.message.DescribeClientQuotasRequest;
-import moldau.wire.message.DescribeClientQuotasResponse;
 
 /// Quotas of users, client ids and IP addresses. An entity is an object such as `{"user": "ann", "client-id": null}`,
 /// in which null names the default. Limits are texts, under Kafka's names.
@@ -38,17 +35,12 @@ final class QuotaApi {
     }
 
     private Map<String, Object> describe() {
-        var answer = cluster.quickAdmin().links()
-                .askAny(new DescribeClientQuotasRequest(List.of(), false), DescribeClientQuotasResponse.class);
-        Refused.check(answer.errorCode(), "quotas", answer.errorMessage());
         var quotas = new ArrayList<Map<String, Object>>();
-        for (DescribeClientQuotasResponse.Entry each : answer.entries()) {
-            var entity = new HashMap<String, String>();
-            each.entity().forEach(it -> entity.put(it.entityType(), it.entityName()));
+        cluster.quickAdmin().quotas().all().forEach((entity, values) -> {
             var limits = new HashMap<String, String>();
-            each.values().forEach(it -> limits.put(it.key(), text(it.value())));
+            values.forEach((key, value) -> limits.put(key, text(value)));
             quotas.add(Map.of("entity", entity, "limits", limits));
-        }
+        });
         return Map.of("quotas", quotas);
     }
 
@@ -61,24 +53,19 @@ final class QuotaApi {
     private void change(Call call) throws IOException {
         JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
-        List<AlterClientQuotasRequest.Entity> entity = given.texts("entity").entrySet().stream()
-                .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList();
+        Map<String, String> entity = given.texts("entity");
         List<AlterClientQuotasRequest.Operation> changes = given.texts("set").entrySet().stream()
                 .map(each -> operation(each.getKey(), each.getValue())).toList();
         if (changes.isEmpty()) throw new Refusal(400, "'set' must name at least one quota");
-        var request = new AlterClientQuotasRequest(
-                List.of(new AlterClientQuotasRequest.Entry(entity, changes)), given.flag("dry"));
-        for (var each : cluster.admin().links().askAny(request, AlterClientQuotasResponse.class).entries()) {
-            Refused.check(each.errorCode(), "quotas", each.errorMessage());
-        }
+        cluster.admin().quotas().alter(entity, changes, given.flag("dry"));
         SmallAnswer.send(call, Map.of());
     }
 
     private static AlterClientQuotasRequest.Operation operation(String key, String limit) {
-        if (limit == null) return new AlterClientQuotasRequest.Operation(key, 0, true);
+        if (limit == null) return AdminQuotas.change(key, null);
         if (!limit.matches("\\d{1,19}(\\.\\d{1,19})?")) {
             throw new Refusal(400, key + " must be a number above 0, not " + limit);
         }
-        return new AlterClientQuotasRequest.Operation(key, Double.parseDouble(limit), false);
+        return AdminQuotas.change(key, Double.parseDouble(limit));
     }
 }

@@ -13,12 +13,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Refused;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -76,7 +78,7 @@ final class RecordApi {
     /// Returns the partitions to read. Those whose leader is missing are left out, as [#missing] says.
     private List<TopicPartition> partitions(Call call) {
         List<TopicPartition> wanted = wanted(call);
-        MetadataResponse.Topic topic = cluster.quickAdmin().topic(call.part("topic"));
+        MetadataResponse.Topic topic = cluster.quickAdmin().topics().find(call.part("topic"));
         var reachable = new HashSet<>(topic == null ? wanted : views.reachable(topic));
         List<TopicPartition> readable = wanted.stream().filter(reachable::contains).toList();
         if (!readable.isEmpty()) return readable;
@@ -85,7 +87,7 @@ final class RecordApi {
     }
 
     private List<TopicPartition> wanted(Call call) {
-        List<TopicPartition> all = cluster.quickAdmin().partitions(call.part("topic"));
+        List<TopicPartition> all = cluster.quickAdmin().topics().partitions(call.part("topic"));
         long one = chosenPartition(call);
         if (one < 0) return all;
         if (one >= all.size()) throw new Refusal(404, "partition " + one + " does not exist");
@@ -120,7 +122,7 @@ final class RecordApi {
                     RecordSearch search = search(call, reader);
                     Map<TopicPartition, Long> before = before(call, asked.next());
                     found = new BackwardSearch(cluster, reader, before, search, new RecordPage(count, charge))
-                            .read(stretch, cluster.quickAdmin().partitions(call.part("topic")).size());
+                            .read(stretch, cluster.quickAdmin().topics().partitions(call.part("topic")).size());
                     more = PlainJson.object("before", Positions.text(before), "remarks", search.remarks(),
                             "leftOut", search.leftOut(), "undecoded", search.undecoded(),
                             "missing", missing(call, before.keySet()));
@@ -159,7 +161,7 @@ final class RecordApi {
     private void next(Call call) throws IOException {
         TopicPartition partition = onlyPartition(call);
         long offset = call.number("offset", 0, 0, Long.MAX_VALUE);
-        long end = cluster.admin().offsets(List.of(partition), Admin.LATEST).get(partition);
+        long end = cluster.admin().offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
         RecordReader.Read first = null;
         try (var _ = ReadBudget.SEARCHES.enter();
                 RecordReader reader = cluster.lookupReader(call.memory(), OF_NEXT).withoutContent()) {
@@ -199,7 +201,7 @@ final class RecordApi {
         Positions.Asked asked = Positions.Asked.of(call);
         Map<TopicPartition, Long> to = before(call, asked.next());
         Map<TopicPartition, Long> from = asked.from();
-        if (from.isEmpty()) from = cluster.admin().offsets(to.keySet(), Admin.EARLIEST);
+        if (from.isEmpty()) from = cluster.admin().offsets().at(to.keySet(), AdminOffsets.EARLIEST);
         var read = new HashSet<>(from.keySet());
         read.retainAll(to.keySet());
         String missing = missing(call, read);
@@ -227,7 +229,7 @@ final class RecordApi {
             readable.keySet().retainAll(new HashSet<>(partitions));
             return readable;
         }
-        Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
+        Map<TopicPartition, Long> ends = cluster.admin().offsets().at(partitions, AdminOffsets.LATEST);
         long offset = call.number("offset", -1, 0, Long.MAX_VALUE - 1);
         if (offset >= 0) {
             TopicPartition partition = onlyPartition(call);
@@ -237,7 +239,7 @@ final class RecordApi {
         if (at < 0) return ends;
         var before = new TreeMap<>(ends);
         // The offset of the first record after that time is the exclusive end of the search.
-        cluster.admin().offsets(partitions, at + 1).forEach((each, later) -> {
+        cluster.admin().offsets().at(partitions, at + 1).forEach((each, later) -> {
             if (later >= 0) before.put(each, later);
         });
         return before;
@@ -283,21 +285,21 @@ final class RecordApi {
     /// without consuming the topic.
     private void life(Call call) throws IOException {
         List<TopicPartition> partitions = partitions(call);
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         long now = System.currentTimeMillis();
         long first = now;
-        for (Admin.Position each : positions(admin, partitions, 0).values()) {
+        for (ListedOffset each : positions(admin, partitions, 0).values()) {
             if (each.timestampMs() >= 0) first = Math.min(first, each.timestampMs());
         }
         long step = Math.max(1_000, (now - first) / MOMENTS + 1);
         long begin = first;
         long[] counts = new long[MOMENTS];
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-        Map<TopicPartition, Long> at = admin.offsets(partitions, Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
+        Map<TopicPartition, Long> at = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
         for (int i = 0; i < MOMENTS && !at.equals(ends); i++) {
             // The last bucket also counts the records whose timestamps lie in the future.
             Map<TopicPartition, Long> next =
-                    i == MOMENTS - 1 ? ends : admin.offsets(partitions, begin + (i + 1) * step);
+                    i == MOMENTS - 1 ? ends : admin.offsets().at(partitions, begin + (i + 1) * step);
             for (TopicPartition each : partitions) {
                 long to = next.get(each) < 0 ? ends.get(each) : next.get(each);
                 counts[i] += Math.max(0, to - at.get(each));
@@ -315,11 +317,11 @@ final class RecordApi {
         });
     }
 
-    private static Map<TopicPartition, Admin.Position> positions(
-            Admin admin, List<TopicPartition> partitions, long time) {
+    private static Map<TopicPartition, ListedOffset> positions(
+            ClusterAdmin admin, List<TopicPartition> partitions, long time) {
         var wanted = new TreeMap<TopicPartition, Long>();
         for (TopicPartition each : partitions) wanted.put(each, time);
-        return admin.offsets(wanted);
+        return admin.offsets().at(wanted);
     }
 
     private void write(Call call) throws IOException {

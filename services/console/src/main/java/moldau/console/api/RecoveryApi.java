@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
-import moldau.client.TopicTrash;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -40,7 +39,7 @@ public final class RecoveryApi {
     }
 
     private void list(Call call) throws IOException {
-        SmallAnswer.send(call, Map.of("topics", new TopicTrash(cluster.admin()).list().reversed().stream()
+        SmallAnswer.send(call, Map.of("topics", cluster.admin().trash().list().reversed().stream()
                 .map(each -> Map.of("name", each.name(), "id", each.topicId().toString(),
                         "partitions", each.partitionCount(), "deletedMs", each.deletedMs(),
                         "keptUntilMs", each.keptUntilMs()))
@@ -51,7 +50,7 @@ public final class RecoveryApi {
     /// purge a topic that is in use again.
     private void change(Call call, boolean isUndelete) throws IOException {
         String id = JsonBody.of(call.body()).text("id");
-        var trash = new TopicTrash(cluster.admin());
+        var trash = cluster.admin().trash();
         DeletedTopic topic = trash.list().stream().filter(each -> each.topicId().toString().equals(id)).findFirst()
                 .orElseThrow(() -> new Refusal(404, "this deleted topic is no longer kept"));
         call.audit().changes(isUndelete ? Activity.CREATE : Activity.DELETE, Resource.topic(topic.name()));

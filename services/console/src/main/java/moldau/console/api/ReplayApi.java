@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import moldau.client.Admin;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -114,10 +114,10 @@ final class ReplayApi {
     }
 
     private ReplayRequest request(String topic, JsonBody given, RecordSearch search) {
-        List<TopicPartition> partitions = cluster.admin().partitions(topic);
+        List<TopicPartition> partitions = cluster.admin().topics().partitions(topic);
         int index = given.number("partition", -1, -1, partitions.size() - 1);
         if (index >= 0) partitions = List.of(partitions.get(index));
-        var from = new TreeMap<>(cluster.admin().offsets(partitions, Admin.EARLIEST));
+        var from = new TreeMap<>(cluster.admin().offsets().at(partitions, AdminOffsets.EARLIEST));
         var before = new TreeMap<TopicPartition, Long>();
         if (!given.text("before", "").isEmpty()) {
             for (var each : Positions.list(topic, given.text("before"))) before.put(each.partition(), each.offset());

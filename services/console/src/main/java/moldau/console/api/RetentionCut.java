@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminGroups;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
 import moldau.status.GroupView;
 import moldau.status.ReplicaCensus;
 import moldau.status.Retention;
@@ -24,7 +26,7 @@ final class RetentionCut {
     private static final String TIERED = "remote.storage.enable";
     private static final int READERS_MAX = 100;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Map<String, Retention.Rule> rules = new HashMap<>();
     /// Whether each topic uses tiered storage. Its size is then unknown, because brokers report only local bytes.
     private final Map<String, Boolean> isTiered = new HashMap<>();
@@ -36,7 +38,7 @@ final class RetentionCut {
     private long bytes;
     private int unknown;
 
-    RetentionCut(Admin admin) {
+    RetentionCut(ClusterAdmin admin) {
         this.admin = admin;
     }
 
@@ -49,7 +51,7 @@ final class RetentionCut {
         Retention.Rule before = Retention.Rule.of(values);
         values.putAll(changes);
         if (Retention.KEYS.stream().anyMatch(key -> values.get(key) == null)) {
-            unknown += admin.partitions(topic).size();
+            unknown += admin.topics().partitions(topic).size();
             return;
         }
         Retention.Rule after = Retention.Rule.of(values);
@@ -69,14 +71,14 @@ final class RetentionCut {
                 census.replicas().keySet().stream().filter(each -> rules.containsKey(each.topic())).toList();
         List<TopicPartition> led = all.stream().filter(census::isLed).toList();
         unknown += all.size() - led.size();
-        starts.putAll(admin.offsets(led, Admin.EARLIEST));
-        Map<TopicPartition, Long> ends = admin.offsets(led, Admin.LATEST);
+        starts.putAll(admin.offsets().at(led, AdminOffsets.EARLIEST));
+        Map<TopicPartition, Long> ends = admin.offsets().at(led, AdminOffsets.LATEST);
         var times = new HashMap<TopicPartition, Long>();
         for (TopicPartition each : led) {
             long ms = rules.get(each.topic()).ms();
             if (ms >= 0) times.put(each, Math.max(0, System.currentTimeMillis() - ms));
         }
-        Map<TopicPartition, Admin.Position> young = admin.offsets(times);
+        Map<TopicPartition, ListedOffset> young = admin.offsets().at(times);
         Map<TopicPartition, Map<Integer, Long>> sizes = sizes(Set.copyOf(led));
         for (TopicPartition each : led) {
             boolean isSized = sizes.containsKey(each) && !isTiered.get(each.topic());
@@ -88,7 +90,7 @@ final class RetentionCut {
     }
 
     /// @param young the first record within the new retention time; null if there is no time limit
-    private void count(TopicPartition partition, long end, Admin.Position young, long size) {
+    private void count(TopicPartition partition, long end, ListedOffset young, long size) {
         long start = starts.get(partition);
         long stay = young == null ? start : young.offset() < 0 ? end : Math.clamp(young.offset(), start, end);
         long most = rules.get(partition.topic()).bytes();
@@ -115,11 +117,11 @@ final class RetentionCut {
     private Map<String, Long> unread(Views views, List<String> topics) {
         var unread = new TreeMap<String, Long>();
         if (topics.isEmpty()) return unread;
-        Groups groups = admin.groups();
+        AdminGroups groups = admin.groups();
         views.groups().groups().stream().filter(each -> !Collections.disjoint(each.topics(), topics))
                 .limit(READERS_MAX).map(GroupView.Row::name).forEach(name -> {
-                    var places = groups.shares().find(name) == null
-                            ? groups.committed(name) : groups.shares().starts(name);
+                    var places = groups.findShare(name) == null
+                            ? admin.groupOffsets().committed(name) : admin.shareOffsets().starts(name);
                     places.forEach((each, at) -> {
                         long lost = stays.containsKey(each)
                                 ? stays.get(each) - Math.max(at.offset(), starts.get(each)) : 0;

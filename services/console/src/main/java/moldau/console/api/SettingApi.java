@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -48,14 +49,14 @@ final class SettingApi {
         String topic = call.part("topic");
         JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
-        Admin admin = cluster.admin();
-        Settings.change(admin, Admin.TOPIC, topic, given);
+        ClusterAdmin admin = cluster.admin();
+        Settings.change(admin, AdminConfigs.TOPIC, topic, given);
         var cut = new RetentionCut(admin);
         Map<String, String> set = given.texts("set");
         if (!given.flag("dry")) {
             changed.run();
         } else if (Retention.KEYS.stream().anyMatch(set::containsKey)) {
-            List<Config> configs = admin.configs(Admin.TOPIC, topic, null);
+            List<Config> configs = admin.configs().of(AdminConfigs.TOPIC, topic, null);
             var changes = new HashMap<String, String>();
             for (Config each : configs) {
                 if (!set.containsKey(each.name())) continue;
@@ -71,8 +72,8 @@ final class SettingApi {
         JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         String broker = given.text("broker", "");
-        Admin admin = cluster.admin();
-        Settings.change(admin, Admin.BROKER, broker, given);
+        ClusterAdmin admin = cluster.admin();
+        Settings.change(admin, AdminConfigs.BROKER, broker, given);
         var cut = new RetentionCut(admin);
         Map<String, String> set = given.texts("set");
         if (!given.flag("dry")) changed.run();
@@ -82,16 +83,16 @@ final class SettingApi {
 
     /// Adds a change of broker defaults to the estimate, for every topic that does not override them.
     private void inherit(RetentionCut cut, String broker, Map<String, String> set) {
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         String asked = broker.isEmpty() ? anyBroker() : broker;
         var inherited = new HashMap<String, String>();
-        for (Config each : admin.configs(Admin.BROKER, asked, null)) {
+        for (Config each : admin.configs().of(AdminConfigs.BROKER, asked, null)) {
             if (!set.containsKey(each.name()) || !each.name().startsWith(OF_BROKERS)) continue;
             inherited.put(each.name().substring(OF_BROKERS.length()),
                     after(each, broker.isEmpty() ? Settings.BROKERS : Settings.BROKER, set.get(each.name())));
         }
-        List<String> topics = admin.topics().stream().map(MetadataResponse.Topic::name).toList();
-        admin.configs(Admin.TOPIC, topics).forEach((topic, configs) -> {
+        List<String> topics = admin.topics().list().stream().map(MetadataResponse.Topic::name).toList();
+        admin.configs().ofEach(AdminConfigs.TOPIC, topics, null).forEach((topic, configs) -> {
             var changes = new HashMap<>(inherited);
             for (Config each : configs) if (each.configSource() == Settings.TOPIC) changes.remove(each.name());
             cut.consider(topic, configs, changes);
@@ -105,7 +106,7 @@ final class SettingApi {
         String told = value != null ? value : Settings.below(config, source);
         if (told != null || !List.of("retention.ms", OF_BROKERS + "retention.ms").contains(config.name())) return told;
         try {
-            List<Config> coarse = cluster.admin().configs(Admin.BROKER, anyBroker(), COARSE);
+            List<Config> coarse = cluster.admin().configs().of(AdminConfigs.BROKER, anyBroker(), COARSE);
             return COARSE.stream().flatMap(key -> coarse.stream().filter(each -> each.name().equals(key)))
                     .map(each -> Settings.inUnitOf(config.name(), each.name(), each.value()))
                     .filter(Objects::nonNull).findFirst().orElse(null);
@@ -120,7 +121,7 @@ final class SettingApi {
     }
 
     private void describeGroup(Call call) throws IOException {
-        List<Config> configs = cluster.admin().configs(Admin.GROUP, call.part("group"), null);
+        List<Config> configs = cluster.admin().configs().of(AdminConfigs.GROUP, call.part("group"), null);
         call.json(json -> {
             json.writeStartObject();
             Settings.write(json, "settings", configs);
@@ -131,7 +132,7 @@ final class SettingApi {
     private void changeGroup(Call call) throws IOException {
         JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
-        Settings.change(cluster.admin(), Admin.GROUP, call.part("group"), given);
+        Settings.change(cluster.admin(), AdminConfigs.GROUP, call.part("group"), given);
         SmallAnswer.send(call, Map.of());
     }
 }

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.http.JsonBody;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -82,12 +83,12 @@ final class Settings {
     }
 
     /// Applies a request such as `{"set": {"retention.ms": "1000"}}`. A null value deletes the override.
-    static void change(Admin admin, byte type, String name, JsonBody given) {
-        var ops = new ArrayList<Admin.ConfigOp>();
+    static void change(ClusterAdmin admin, byte type, String name, JsonBody given) {
+        var ops = new ArrayList<ConfigOp>();
         for (Map.Entry<String, String> each : given.texts("set").entrySet()) {
-            byte op = each.getValue() == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET;
-            ops.add(new Admin.ConfigOp(each.getKey(), op, each.getValue()));
+            byte op = each.getValue() == null ? ConfigOp.DELETE : ConfigOp.SET;
+            ops.add(new ConfigOp(each.getKey(), op, each.getValue()));
         }
-        admin.alterConfigs(type, name, ops, given.flag("dry"));
+        admin.configs().alter(type, name, ops, given.flag("dry"));
     }
 }

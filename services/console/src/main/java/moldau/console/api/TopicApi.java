@@ -13,9 +13,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.AdminTopics;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -47,7 +50,7 @@ final class TopicApi {
         this.views = views;
         this.keeping = new CachedView<>(SETTINGS_EVERY_MS, _ -> keeping());
         this.starts = new CachedView<>(STARTS_EVERY_MS,
-                _ -> LeaderOffsets.of(cluster.admin(), views.reachable(), Admin.EARLIEST));
+                _ -> LeaderOffsets.of(cluster.admin(), views.reachable(), AdminOffsets.EARLIEST));
     }
 
     void answerOn(Routes routes) {
@@ -167,7 +170,7 @@ final class TopicApi {
         var names = new ArrayList<String>();
         for (MetadataResponse.Topic each : views.topics().topics()) names.add(each.name());
         var found = new HashMap<String, Map<String, String>>();
-        cluster.quickAdmin().configs(Admin.TOPIC, names, KEEPING).forEach((topic, configs) -> {
+        cluster.quickAdmin().configs().ofEach(AdminConfigs.TOPIC, names, KEEPING).forEach((topic, configs) -> {
             var texts = new HashMap<String, String>();
             for (DescribeConfigsResponse.Config each : configs) {
                 if (KEEPING.contains(each.name())) texts.put(each.name(), each.value());
@@ -187,12 +190,12 @@ final class TopicApi {
     private void describe(Call call) throws IOException {
         String name = call.part("topic");
         TopicView view = views.topics();
-        MetadataResponse.Topic topic = cluster.quickAdmin().topic(name);
+        MetadataResponse.Topic topic = cluster.quickAdmin().topics().find(name);
         if (topic == null) throw new Refusal(404, "topic " + name + " does not exist");
         List<TopicPartition> reachable = views.reachable(topic);
         Bounds bounds = Objects.requireNonNullElse(views.unlessOutage(() -> new Bounds(
-                LeaderOffsets.of(cluster.admin(), reachable, Admin.EARLIEST),
-                LeaderOffsets.of(cluster.admin(), reachable, Admin.LATEST))), new Bounds(Map.of(), Map.of()));
+                LeaderOffsets.of(cluster.admin(), reachable, AdminOffsets.EARLIEST),
+                LeaderOffsets.of(cluster.admin(), reachable, AdminOffsets.LATEST))), new Bounds(Map.of(), Map.of()));
         List<DescribeConfigsResponse.Config> configs = settings(name);
         GroupView groups = views.groupsSoon();
         Reader reader = readers(groups).getOrDefault(name, Reader.NOBODY);
@@ -228,7 +231,7 @@ final class TopicApi {
     /// Returns a topic's settings, or an empty list if the caller is not authorized to read them.
     private List<DescribeConfigsResponse.Config> settings(String topic) {
         try {
-            return cluster.quickAdmin().configs(Admin.TOPIC, topic, null);
+            return cluster.quickAdmin().configs().of(AdminConfigs.TOPIC, topic, null);
         } catch (Refused e) {
             if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED) return List.of();
             throw e;
@@ -244,15 +247,15 @@ final class TopicApi {
     private void create(Call call) throws IOException {
         JsonBody given = JsonBody.of(call.body());
         call.audit().changes(Activity.CREATE, Resource.topic(given.text("name")));
-        var topic = new Admin.NewTopic(given.text("name"), given.number("partitions", -1, -1, Integer.MAX_VALUE),
+        var topic = new TopicSpec(given.text("name"), given.number("partitions", -1, -1, Integer.MAX_VALUE),
                 (short) given.number("copies", -1, -1, Short.MAX_VALUE), given.texts("settings"));
-        cluster.admin().createTopic(topic, false);
+        cluster.admin().topics().create(topic, false);
         done(call);
     }
 
     private void delete(Call call) throws IOException {
         call.audit().changes(Activity.DELETE, Resource.topic(call.part("topic")));
-        cluster.admin().deleteTopic(call.part("topic"));
+        cluster.admin().topics().delete(call.part("topic"));
         done(call);
     }
 
@@ -260,7 +263,8 @@ final class TopicApi {
     private void grow(Call call) throws IOException {
         JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
-        cluster.admin().createPartitions(call.part("topic"), given.count("count"), null, given.flag("dry"));
+        var growth = new AdminTopics.Growth(given.count("count"), null);
+        cluster.admin().topics().createPartitions(Map.of(call.part("topic"), growth), given.flag("dry")).await().all();
         if (!given.flag("dry")) forget();
         SmallAnswer.send(call, Map.of());
     }

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.audit.Resource;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
@@ -46,7 +46,7 @@ final class TransactionApi {
     }
 
     private Map<String, Object> holdups(long olderMs) {
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         var ends = new HashMap<>(views.wholeTopics().ends());
         // Skip partitions that were deleted or lost their leader meanwhile, because requests for them would keep being
         // retried.
@@ -81,8 +81,8 @@ final class TransactionApi {
         var partition = new TopicPartition(given.text("topic"), given.count("partition"));
         call.audit().about(Resource.topic(partition.topic()));
         long offset = given.number("offset", -1);
-        Admin admin = cluster.admin();
-        if (!admin.partitions(partition.topic()).contains(partition)) {
+        ClusterAdmin admin = cluster.admin();
+        if (!admin.topics().partitions(partition.topic()).contains(partition)) {
             throw new Refusal(404, "partition " + partition + " does not exist");
         }
         BlockingTransaction open = BlockingTransaction.in(admin, List.of(partition)).stream()
@@ -91,7 +91,7 @@ final class TransactionApi {
                         + "; it may have ended already"));
         Producer its = open.producer();
         if (open.coordinated() != null) {
-            admin.transactions().terminate(open.coordinated().transaction().transactionalId());
+            admin.transactions().fence(open.coordinated().transaction().transactionalId());
         } else if (open.silentMs(System.currentTimeMillis()) < HANGING_MS) {
             throw new Refusal(409, "the transaction's producer wrote in the last 15 minutes and may still commit; wait,"
                     + " or ask a user who has the Describe permission on all transactional ids");

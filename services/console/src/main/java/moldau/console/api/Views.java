@@ -144,7 +144,7 @@ final class Views {
 
     /// Returns the partitions whose leaders are expected to respond, of all topics that the caller may see.
     List<TopicPartition> reachable() {
-        return TopicView.led(cluster.quickAdmin().topics(), outage());
+        return TopicView.led(cluster.quickAdmin().topics().list(), outage());
     }
 
     /// Returns the cached view of the groups, or null if there is none after a short wait.

@@ -2,7 +2,7 @@ package moldau.status.explain;
 
 import java.util.List;
 import java.util.Optional;
-import moldau.client.GroupDescription;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeClusterResponse.Event;
 import moldau.wire.observer.MembershipChange;

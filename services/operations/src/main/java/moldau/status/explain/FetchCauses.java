@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.TopicPartition;
 import moldau.status.MemberFetches;
 import moldau.status.MemberFetches.Fetched;

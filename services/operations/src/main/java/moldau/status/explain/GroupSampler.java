@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.Consumer;
-import moldau.client.GroupDescription;
-import moldau.client.GroupDescription.Member;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.IsolationLevel;
-import moldau.client.net.Wait;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.status.BlockingTransaction;
 import moldau.status.BrokerOffsets;
 import moldau.status.EachBroker;
@@ -68,10 +68,10 @@ public final class GroupSampler {
     /// Watches the group for [#WINDOW_MS], and then for as long as its next commit is worth the wait. Blocks.
     ///
     /// @param whenProlonged runs once if the first window was not enough
-    public GroupExplanation explain(Admin admin, Runnable whenProlonged) {
+    public GroupExplanation explain(ClusterAdmin admin, Runnable whenProlonged) {
         GroupSample first = sample(admin);
-        for (long windowMs = WINDOW_MS;; windowMs = admin.links().nowMs() - first.atMs() + STEP_MS) {
-            Wait.on(admin.links()).pause(first.atMs() + windowMs - admin.links().nowMs());
+        for (long windowMs = WINDOW_MS;; windowMs = admin.nowMs() - first.atMs() + STEP_MS) {
+            admin.waiting().pause(first.atMs() + windowMs - admin.nowMs());
             GroupExplanation found = GroupExplanation.of(first, sample(admin));
             if (!found.isWorthWatching()) return found;
             if (windowMs == WINDOW_MS) whenProlonged.run();
@@ -81,18 +81,18 @@ public final class GroupSampler {
     /// Blocks.
     ///
     /// @throws Refused if the caller may not describe the group, or if it does not exist and nobody tries to join it
-    public GroupSample sample(Admin admin) {
+    public GroupSample sample(ClusterAdmin admin) {
         skipped.clear();
         GroupDescription group = describe(admin);
         GroupPosition position = group.protocolType().equals("share") ? GroupPosition.ofQueue(admin, name)
                 : GroupPosition.of(admin, group);
-        long atMs = admin.links().nowMs();
+        long atMs = admin.nowMs();
         Set<String> topics = LagScope.topics(position.readers());
         position.partitions().forEach(each -> topics.add(each.topic()));
-        MetadataResponse metadata = admin.links().metadata(List.copyOf(topics), false);
+        MetadataResponse metadata = admin.topics().withBrokers(List.copyOf(topics));
         Map<String, int[]> leaders = leaders(metadata);
         List<Integer> all = metadata.brokers().stream().map(MetadataResponse.Broker::nodeId).toList();
-        var ends = BrokerOffsets.ask(admin, all, leaders, Admin.LATEST, IsolationLevel.READ_UNCOMMITTED);
+        var ends = BrokerOffsets.ask(admin, all, leaders, AdminOffsets.LATEST, IsolationLevel.READ_UNCOMMITTED);
         all.stream().filter(each -> !ends.responding().contains(each))
                 .forEach(each -> skipped.add("Broker " + each + " " + ObservedClients.SILENT + "."));
         GroupActivity activity = activity(admin, ends.responding());
@@ -111,8 +111,8 @@ public final class GroupSampler {
                 fetches, activity, refused, neighbors, List.copyOf(skipped));
     }
 
-    private GroupDescription describe(Admin admin) {
-        var share = admin.groups().shares().find(name);
+    private GroupDescription describe(ClusterAdmin admin) {
+        var share = admin.groups().findShare(name);
         if (share != null) return GroupPosition.asConsumers(share);
         try {
             return admin.groups().describe(name);
@@ -135,9 +135,9 @@ public final class GroupSampler {
         return leaders;
     }
 
-    private GroupActivity activity(Admin admin, Collection<Integer> brokers) {
+    private GroupActivity activity(ClusterAdmin admin, Collection<Integer> brokers) {
         List<GroupActivity> parts = EachBroker
-                .pages(admin, brokers, DescribeClusterRequest.DEFAULT.withActivityOfGroup(name), _ -> null).values()
+                .pages(admin, brokers, admin.observations().groupActivity(name), _ -> null).values()
                 .stream().map(each -> each.getFirst().groupActivity()).filter(Objects::nonNull).toList();
         GroupActivity whole = GroupActivities.joined(parts);
         if (!whole.isCoordinator()) {
@@ -147,19 +147,19 @@ public final class GroupSampler {
         return whole;
     }
 
-    private List<Client> refused(Admin admin, Collection<Integer> brokers) {
+    private List<Client> refused(ClusterAdmin admin, Collection<Integer> brokers) {
         var query = DescribeClusterRequest.ClientQuery.DEFAULT.withDeniedGroup(ObservedText.of(name));
         return ifAllowed("Whether consumers are refused was not checked: that needs Describe on the cluster.",
                 () -> ObservedClients.ask(admin, brokers, query)
                         .byBroker().values().stream().flatMap(each -> each.clients().stream()).toList());
     }
 
-    private SortedMap<TopicPartition, GroupSample.Partition> partitions(Admin admin, GroupPosition position,
+    private SortedMap<TopicPartition, GroupSample.Partition> partitions(ClusterAdmin admin, GroupPosition position,
             Map<String, int[]> leaders, BrokerOffsets ends, MemberFetches fetches,
             Map<String, List<Member>> neighbors) {
         Set<Integer> brokers = ends.responding();
-        var stable = BrokerOffsets.ask(admin, brokers, leaders, Admin.LATEST, IsolationLevel.READ_COMMITTED);
-        var starts = BrokerOffsets.ask(admin, brokers, leaders, Admin.EARLIEST, IsolationLevel.READ_COMMITTED);
+        var stable = BrokerOffsets.ask(admin, brokers, leaders, AdminOffsets.LATEST, IsolationLevel.READ_COMMITTED);
+        var starts = BrokerOffsets.ask(admin, brokers, leaders, AdminOffsets.EARLIEST, IsolationLevel.READ_COMMITTED);
         List<PartitionLag> lags = LagCount.byOffsets(position, fetches, starts.known(), ends.known());
         if (position.isQueue()) lags = LagCount.ofQueue(admin, name, lags);
         var times = new LagTimes(writtenAt, new Retention());
@@ -183,7 +183,7 @@ public final class GroupSampler {
     }
 
     private Map<TopicPartition, GroupSample.OpenTransaction> transactions(
-            Admin admin, List<TopicPartition> partitions, BrokerOffsets stable) {
+            ClusterAdmin admin, List<TopicPartition> partitions, BrokerOffsets stable) {
         var found = new HashMap<TopicPartition, GroupSample.OpenTransaction>();
         if (partitions.isEmpty()) return found;
         long nowMs = System.currentTimeMillis();
@@ -200,7 +200,7 @@ public final class GroupSampler {
         return found;
     }
 
-    private Map<String, List<Member>> neighbors(Admin admin, List<Member> members, MemberFetches fetches) {
+    private Map<String, List<Member>> neighbors(ClusterAdmin admin, List<Member> members, MemberFetches fetches) {
         List<String> others = members.stream().flatMap(each -> fetches.clients(name, each).stream())
                 .filter(each -> each.connections() > 0).flatMap(MemberFetches::joined)
                 .sorted(Comparator.comparingLong(DescribeClusterResponse.Use::idleMs))

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.base.Amounts;
 import moldau.base.Printable;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.TopicPartition;
 import moldau.status.LagTotal;
 import moldau.status.PartitionLag;

@@ -8,7 +8,7 @@ import static moldau.status.explain.Inquest.names;
 import java.util.List;
 import java.util.stream.Stream;
 import moldau.base.Printable;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;

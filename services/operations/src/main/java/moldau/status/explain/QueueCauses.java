@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.TopicPartition;
 import moldau.wire.message.DescribeClusterResponse.QueuePartition;
 import moldau.wire.message.DescribeClusterResponse.Use;

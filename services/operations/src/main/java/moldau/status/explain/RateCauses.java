@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.client.TopicPartition;
 
 /// Compares how fast partitions are written and read. The partitions of one member count together, because a consumer

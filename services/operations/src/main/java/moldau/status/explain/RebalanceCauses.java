@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import moldau.client.GroupDescription.Member;
+import moldau.client.engine.admin.GroupDescription.Member;
 import moldau.wire.message.DescribeClusterResponse.Event;
 import moldau.wire.observer.EventText;
 import moldau.wire.observer.MembershipChange;

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.config.AdminSettings;
@@ -25,7 +25,7 @@ final class WorkersCluster {
     private static final String BROKERS = "bootstrap.servers";
     private static final String PREFIX = "admin.";
 
-    private static Admin admin;
+    private static ClusterAdmin admin;
     private static Registry registry;
 
     private WorkersCluster() {}
@@ -33,7 +33,7 @@ final class WorkersCluster {
     /// The registry in the cluster's topic of schemas.
     static synchronized Registry registry() {
         if (registry == null) {
-            Admin opened = admin();
+            ClusterAdmin opened = admin();
             registry = new LocalRegistry(new SchemaStore(() -> opened));
         }
         return registry;
@@ -57,8 +57,8 @@ final class WorkersCluster {
         return registry != null;
     }
 
-    private static synchronized Admin admin() {
-        if (admin == null) admin = Admin.open(connection());
+    private static synchronized ClusterAdmin admin() {
+        if (admin == null) admin = ClusterAdmin.open(connection());
         return admin;
     }
 

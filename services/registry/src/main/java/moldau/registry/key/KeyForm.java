@@ -3,7 +3,7 @@ package moldau.registry.key;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.batch.SchemaMark;
@@ -29,7 +29,7 @@ public sealed interface KeyForm {
     record Unknown() implements KeyForm {}
 
     /// Blocks.
-    static KeyForm of(Admin admin, RegistryClient registry, String topic) {
+    static KeyForm of(ClusterAdmin admin, RegistryClient registry, String topic) {
         String subject = SchemaMark.KEY.subject(topic);
         StoredKeys stored = StoredKeys.of(admin, topic);
         // Binary keys, such as numbers, may only seem to name a schema.

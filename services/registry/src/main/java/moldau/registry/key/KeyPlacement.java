@@ -3,7 +3,7 @@ package moldau.registry.key;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
@@ -40,7 +40,7 @@ public final class KeyPlacement {
         }
     }
 
-    private final Supplier<Admin> admin;
+    private final Supplier<ClusterAdmin> admin;
     private final String topic;
     private final Limits limits;
     /// A writer that has a finding does not wait while another renews it.
@@ -51,7 +51,7 @@ public final class KeyPlacement {
     private StrayKeys strays;
     private long searchedMs;
 
-    public KeyPlacement(Supplier<Admin> admin, String topic, Limits limits) {
+    public KeyPlacement(Supplier<ClusterAdmin> admin, String topic, Limits limits) {
         this.admin = admin;
         this.topic = topic;
         this.limits = limits;
@@ -135,6 +135,6 @@ public final class KeyPlacement {
     }
 
     private long nowMs() {
-        return admin.get().links().nowMs();
+        return admin.get().nowMs();
     }
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.engine.stored.FirstFetches;
 import moldau.registry.key.TopicLogs.Keyed;
@@ -24,7 +24,7 @@ final class KeyReader {
     private final FirstFetches fetches;
 
     /// @param starts the offset from which each log will be read
-    KeyReader(Admin admin, Map<Log, Long> starts) {
+    KeyReader(ClusterAdmin admin, Map<Log, Long> starts) {
         this.starts = starts;
         this.fetches = new FirstFetches(admin, starts.keySet().stream().filter(each -> starts.get(each) < each.end())
                 .collect(Collectors.toMap(Log::partition, starts::get)), KEPT_BYTES);

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// A sample of the keys that a topic has.
 public final class StoredKeys {
@@ -33,7 +33,7 @@ public final class StoredKeys {
     }
 
     /// Reads the last keys of some partitions. Blocks.
-    public static StoredKeys of(Admin admin, String topic) {
+    public static StoredKeys of(ClusterAdmin admin, String topic) {
         var keys = new StoredKeys(TopicLogs.of(admin, topic));
         for (int depth : DEPTHS) {
             if (!keys.read(depth) || keys.evidence().doubt() == null) break;

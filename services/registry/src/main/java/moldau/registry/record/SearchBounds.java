@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.stored.TimeLookup;
 
 /// The offsets outside of which a partition has no record that matches a [Where]. The bounds may be wider than the
 /// condition, which still tests each record. Timestamps need not rise with offsets, so only an earliest time, and
@@ -83,7 +83,7 @@ public final class SearchBounds {
     /// Moves each offset of `from` past the records that cannot match, but not past its partition's end. Blocks.
     ///
     /// @param ends offsets that the partitions had reached before this call. Any later record may have a wanted time.
-    public Map<TopicPartition, Long> starts(Admin admin, Map<TopicPartition, Long> from,
+    public Map<TopicPartition, Long> starts(ClusterAdmin admin, Map<TopicPartition, Long> from,
             Map<TopicPartition, Long> ends) {
         var starts = new TreeMap<>(from);
         var timesMs = new TreeMap<TopicPartition, Long>();
@@ -103,7 +103,7 @@ public final class SearchBounds {
         return starts;
     }
 
-    private static Map<TopicPartition, Long> lookUp(Admin admin, Map<TopicPartition, Long> timesMs) {
+    private static Map<TopicPartition, Long> lookUp(ClusterAdmin admin, Map<TopicPartition, Long> timesMs) {
         try {
             return TimeLookup.firstOffsets(admin, timesMs);
         } catch (Refused | Unreachable _) {

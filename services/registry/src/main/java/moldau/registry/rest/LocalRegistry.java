@@ -2,7 +2,7 @@ package moldau.registry.rest;
 
 import java.util.List;
 import java.util.function.Supplier;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.registry.rule.RegistryError;
@@ -52,7 +52,7 @@ public final class LocalRegistry implements Registry {
     }
 
     /// Returns a view of this registry that authorizes each request by the ACLs of `caller`.
-    public Registry as(Supplier<Admin> caller) {
+    public Registry as(Supplier<ClusterAdmin> caller) {
         return request -> ask(request, new SubjectRights(caller));
     }
 

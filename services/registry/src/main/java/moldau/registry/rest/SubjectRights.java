@@ -14,9 +14,8 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.format.SchemaType;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
@@ -25,7 +24,6 @@ import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 import moldau.wire.acl.AclOperation;
-import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
 /// Authorizes one request by the caller's topic ACLs, which a broker reports. Permissions on `_schemas` apply to all
@@ -40,35 +38,32 @@ final class SubjectRights {
 
     /// The caller's admin client. It is null if `_schemas` is accessed with the caller's own credentials, so that the
     /// brokers authorize it.
-    private final Supplier<Admin> caller;
+    private final Supplier<ClusterAdmin> caller;
     /// The caller's authorized operations on each topic, as a bit field.
     private final Map<String, Integer> operations = new HashMap<>();
     private boolean knowsAllTopics;
 
-    SubjectRights(Supplier<Admin> caller) {
+    SubjectRights(Supplier<ClusterAdmin> caller) {
         this.caller = caller;
     }
 
     private void learn(Collection<String> subjects) {
-        List<MetadataRequest.Topic> topics = Stream.concat(Stream.of(SchemaStore.TOPIC),
+        List<String> topics = Stream.concat(Stream.of(SchemaStore.TOPIC),
                         subjects.stream().map(SubjectRights::topic))
-                .filter(each -> each != null && !operations.containsKey(each)).distinct()
-                .map(MetadataRequest.Topic.DEFAULT::withName).toList();
+                .filter(each -> each != null && !operations.containsKey(each)).distinct().toList();
         if (!topics.isEmpty()) ask(topics);
     }
 
     /// @param topics null for all that the caller may see
-    private void ask(List<MetadataRequest.Topic> topics) {
-        MetadataRequest request = MetadataRequest.DEFAULT.withTopics(topics).withAllowAutoTopicCreation(false)
-                .withIncludeTopicAuthorizedOperations(true);
+    private void ask(List<String> topics) {
+        var request = caller.get().topics().metadataRequest(topics, true);
         // The node's own broker is asked, because an Apache Kafka broker would not see the caller's address.
-        Links links = caller.get().links();
         MetadataResponse answer;
         try {
-            answer = (MetadataResponse) links.await(links.askSomebody(request, links.bootstrap()));
+            answer = request.awaitFromBootstrap();
         } catch (Unreachable _) {
             // The connection may have ended with the caller's previous token. A new one uses the present token.
-            answer = (MetadataResponse) links.await(links.askSomebody(request, links.bootstrap()));
+            answer = request.awaitFromBootstrap();
         }
         for (MetadataResponse.Topic each : answer.topics()) {
             operations.put(each.name(), Math.max(0, each.topicAuthorizedOperations()));

@@ -2,8 +2,9 @@ package moldau.registry.store;
 
 import java.util.List;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 
 /// Detects another product's registry that runs on the same `_schemas`. Its writes are not conditional, so it could
@@ -15,10 +16,10 @@ final class OtherRegistry {
     /// The source of a setting that the topic itself has, in DescribeConfigs.
     private static final byte SET_ON_TOPIC = 1;
 
-    private final Supplier<Admin> admin;
+    private final Supplier<ClusterAdmin> admin;
     private volatile boolean hasWritten;
 
-    OtherRegistry(Supplier<Admin> admin) {
+    OtherRegistry(Supplier<ClusterAdmin> admin) {
         this.admin = admin;
     }
 
@@ -37,7 +38,8 @@ final class OtherRegistry {
     /// Whether another registry may use this topic, which its group does not reveal. It does not if Moldau has created
     /// the topic and no foreign record has appeared.
     private boolean hasUsedTopic() {
-        return hasWritten || admin.get().configs(Admin.TOPIC, List.of(SchemaLog.TOPIC), List.of(SchemaLog.DURABILITY))
+        return hasWritten || admin.get()
+                .configs().ofEach(AdminConfigs.TOPIC, List.of(SchemaLog.TOPIC), List.of(SchemaLog.DURABILITY))
                 .values().stream().anyMatch(all -> all.stream().noneMatch(it -> it.configSource() == SET_ON_TOPIC));
     }
 

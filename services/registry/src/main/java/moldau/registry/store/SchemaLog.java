@@ -6,13 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.TopicTrash;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
+import moldau.client.engine.admin.TopicSpec;
+import moldau.client.engine.stored.StoredBatches;
 import moldau.client.net.Links;
-import moldau.client.net.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
@@ -22,7 +24,6 @@ import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
 import moldau.wire.conversation.BatchWrite;
-import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.Request;
@@ -49,20 +50,19 @@ final class SchemaLog {
     /// @param next the offset after these records
     record Stretch(List<SchemaRecord> records, long next) {}
 
-    private final Supplier<Admin> admin;
+    private final Supplier<ClusterAdmin> admin;
 
-    SchemaLog(Supplier<Admin> admin) {
+    SchemaLog(Supplier<ClusterAdmin> admin) {
         this.admin = admin;
     }
 
     String clusterId() {
-        return admin.get().links().askAny(MetadataRequest.DEFAULT.withTopics(List.of()), MetadataResponse.class)
-                .clusterId();
+        return admin.get().nodes().metadata().clusterId();
     }
 
     /// @return null if there is no such topic
     Place find() {
-        MetadataResponse.Topic topic = admin.get().topic(TOPIC);
+        MetadataResponse.Topic topic = admin.get().topics().find(TOPIC);
         if (topic == null) return null;
         if (topic.partitions().size() != 1) {
             throw new Refused(Errors.INVALID_PARTITIONS, "topic " + TOPIC, "the topic has " + topic.partitions().size()
@@ -76,11 +76,11 @@ final class SchemaLog {
     /// Creates the topic with fsync, because an assigned schema id must survive a power failure even on a single node.
     void create() {
         checkNoneIsDeleted();
-        int replicas = Math.min(REPLICAS, admin.get().registeredBrokers().brokers().size());
+        int replicas = Math.min(REPLICAS, admin.get().nodes().registeredBrokers().brokers().size());
         var configs = Map.of(POLICY, "compact", "min.insync.replicas", Integer.toString(replicas / 2 + 1),
                 "unclean.leader.election.enable", "false", DURABILITY, "fsync");
         try {
-            admin.get().createTopic(new Admin.NewTopic(TOPIC, 1, (short) replicas, configs), false);
+            admin.get().topics().create(new TopicSpec(TOPIC, 1, (short) replicas, configs), false);
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_ALREADY_EXISTS) throw e;
         }
@@ -89,7 +89,7 @@ final class SchemaLog {
     /// Fails if a deleted `_schemas` can still be undeleted. A new topic would reassign the ids that existing records
     /// use.
     private void checkNoneIsDeleted() {
-        if (new TopicTrash(admin.get()).list().stream().noneMatch(each -> each.name().equals(TOPIC))) return;
+        if (admin.get().trash().list().stream().noneMatch(each -> each.name().equals(TOPIC))) return;
         throw new Refused(Errors.POLICY_VIOLATION, "topic " + TOPIC, "it was deleted: run `moldau topic undelete "
                 + TOPIC + "`, or `moldau topic delete " + TOPIC + " --purge` to begin again without schemas");
     }
@@ -99,7 +99,7 @@ final class SchemaLog {
     void checkCleanupPolicy() {
         String policy;
         try {
-            policy = admin.get().configs(Admin.TOPIC, TOPIC, List.of(POLICY)).getFirst().value();
+            policy = admin.get().configs().of(AdminConfigs.TOPIC, TOPIC, List.of(POLICY)).getFirst().value();
         } catch (Refused e) {
             if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED) return;
             throw e;
@@ -114,7 +114,7 @@ final class SchemaLog {
     int promotedAt(Place place) {
         if (place.leaderEpoch < TopicMirror.EPOCH_GAP) return -1;
         try {
-            for (var each : admin.get().configs(Admin.TOPIC, TOPIC, List.of(TopicMirror.PROMOTED_AT))) {
+            for (var each : admin.get().configs().of(AdminConfigs.TOPIC, TOPIC, List.of(TopicMirror.PROMOTED_AT))) {
                 boolean isSet = each.value() != null && each.value().matches("\\d{1,9}:\\d+");
                 if (isSet) return Integer.parseInt(each.value().split(":")[0]);
             }
@@ -126,14 +126,15 @@ final class SchemaLog {
 
     /// Whether any topic that this user may describe is mirrored or was promoted.
     boolean hasMirroredTopics() {
-        List<String> topics = admin.get().topics().stream().map(MetadataResponse.Topic::name).toList();
-        return admin.get().configs(Admin.TOPIC, topics, List.of(TopicMirror.NAME, TopicMirror.PROMOTED_AT)).values()
+        List<String> topics = admin.get().topics().list().stream().map(MetadataResponse.Topic::name).toList();
+        return admin.get().configs().ofEach(AdminConfigs.TOPIC, topics,
+                List.of(TopicMirror.NAME, TopicMirror.PROMOTED_AT)).values()
                 .stream().flatMap(List::stream).anyMatch(each -> each.value() != null && !each.value().isEmpty());
     }
 
-    /// @param which [Admin#EARLIEST], or [Admin#LATEST] for the end of what is committed
+    /// @param which [AdminOffsets#EARLIEST], or [AdminOffsets#LATEST] for the end of what is committed
     long offset(long which) {
-        Admin.Position found = admin.get().offsetsAtOnce(Map.of(PARTITION, which), (byte) 0).get(PARTITION);
+        ListedOffset found = admin.get().offsets().ofReadyLeaders(Map.of(PARTITION, which), (byte) 0).get(PARTITION);
         if (found == null) throw new Unreachable("the leader of " + TOPIC + " is not responding");
         return found.offset();
     }
@@ -172,7 +173,7 @@ final class SchemaLog {
     ///
     /// @return true when they are committed; false if the log ends elsewhere
     boolean append(Place place, long offset, List<SchemaRecord> records) {
-        ByteBuffer batch = batch(records, admin.get().links().wallMs());
+        ByteBuffer batch = batch(records, admin.get().wallMs());
         ConditionalBatch.expect(batch, offset);
         var write = new BatchWrite(TOPIC, place.topicId, 0, batch);
         ProduceResponse.Partition result = BatchWrite.result(ask(place, write.request(ANSWER_MS)));

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -58,11 +59,11 @@ public final class SchemaStore {
     private Uuid checked;
 
     /// @param admin supplies the client, and is called for each request to the cluster
-    public SchemaStore(Supplier<Admin> admin) {
+    public SchemaStore(Supplier<ClusterAdmin> admin) {
         this(admin, (_, _) -> { });
     }
 
-    public SchemaStore(Supplier<Admin> admin, Watcher watcher) {
+    public SchemaStore(Supplier<ClusterAdmin> admin, Watcher watcher) {
         this.log = new SchemaLog(admin);
         this.otherRegistry = new OtherRegistry(admin);
         this.watcher = watcher;
@@ -105,7 +106,7 @@ public final class SchemaStore {
         try {
             SchemaLog.Place place = log.find();
             if (place == null) return read = Read.NOTHING;
-            long end = log.offset(Admin.LATEST);
+            long end = log.offset(AdminOffsets.LATEST);
             boolean isSameLog = read.place != null && read.place.topicId().equals(place.topicId()) && read.end <= end;
             if (isSameLog) {
                 SchemaLog.Stretch news = stretch(place, read.end, end);
@@ -115,7 +116,7 @@ public final class SchemaStore {
                     return read = new Read(place, news.next(), read.subjects.with(news.records()));
                 }
             }
-            SchemaLog.Stretch all = stretch(place, log.offset(Admin.EARLIEST), end);
+            SchemaLog.Stretch all = stretch(place, log.offset(AdminOffsets.EARLIEST), end);
             return read = new Read(place, all.next(), Subjects.NONE.with(all.records()));
         } finally {
             reading.unlock();

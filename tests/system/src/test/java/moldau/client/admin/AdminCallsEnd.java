@@ -25,6 +25,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.test.ExploredNode;
 import moldau.trials.threads.ExploredWorld;
 import moldau.trials.threads.Together;
@@ -58,7 +59,7 @@ public final class AdminCallsEnd implements Runnable {
     @Override
     public void run() {
         try (var world = new ExploredWorld(null)) {
-            runner = new CallRunner(moldau.client.Admin.open(world, ExploredNode.settings()).links(), 1, 2,
+            runner = new CallRunner(ClusterAdmin.open(world, ExploredNode.settings()).links(), 1, 2,
                     new OnLoop(world.data(0)));
             KafkaFuture<Void> hanging = runner.done(new ListTopicsOptions().timeoutMs(400), AdminCallsEnd::hang);
             results.add(hanging);

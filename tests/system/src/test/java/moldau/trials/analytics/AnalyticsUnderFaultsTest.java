@@ -23,10 +23,11 @@ import moldau.analytics.collect.TrackedSites;
 import moldau.analytics.collect.TrustedProxies;
 import moldau.analytics.count.PageView;
 import moldau.analytics.logs.LogImport;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.test.Moldau;
 import moldau.test.RequestKind;
 import org.junit.jupiter.api.AfterAll;
@@ -71,9 +72,10 @@ class AnalyticsUnderFaultsTest {
     private static List<String> importedPages() {
         var pages = new ArrayList<String>();
         var partition = new TopicPartition("imported", 0);
-        try (Admin admin = Admin.open(connection); Consumer consumer = Consumer.open(Map.of("bootstrap.servers",
+        try (ClusterAdmin admin = ClusterAdmin.open(connection); Consumer consumer =
+                Consumer.open(Map.of("bootstrap.servers",
                 broker.bootstrapServers(), "isolation.level", "read_committed", "auto.offset.reset", "earliest"))) {
-            long end = admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+            long end = admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
             consumer.assign(List.of(partition));
             while (consumer.position(partition) < end) {
                 consumer.poll(Duration.ofMillis(20)).forEach(it -> pages.add(PageView.parse(it.value(), SITE).page()));

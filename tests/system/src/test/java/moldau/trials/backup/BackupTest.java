@@ -31,11 +31,14 @@ import moldau.base.settings.Settings;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.tier.TierStores;
 import moldau.cli.local.SettingsFile;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.server.backup.BackupLocation;
 import moldau.trials.backup.Site.Said;
 import moldau.trials.tier.S3Server;
@@ -117,7 +120,7 @@ class BackupTest {
             assertTrue(said.exit() == 1 && said.err().contains("M-2150") && said.err().contains(file.toString()),
                     said::toString);
         }
-        assertNull(site.admin.topic("fragile-back"));
+        assertNull(site.admin.topics().find("fragile-back"));
     }
 
     @Test
@@ -145,7 +148,7 @@ class BackupTest {
         assertEquals(0, restore("large").exit());
         assertEquals(site.records("large", "read_committed"), site.records("large-back", "read_committed"));
 
-        site.admin.deleteRecords(Map.of(new TopicPartition("large", 0), 7L));
+        site.admin.offsets().deleteRecords(Map.of(new TopicPartition("large", 0), 7L)).await().all();
         site.write("large", "smaller");
         backUp("large", "--keep", 1);
         assertEquals(1, Site.files(backups, ".batches").size());
@@ -157,20 +160,20 @@ class BackupTest {
         var partition = new TopicPartition("timed", 0);
         site.run("topic", "create", "timed");
         site.write("timed", "old");
-        site.admin.groups().commit("clock", Map.of(partition, 1L));
+        site.admin.groupOffsets().commit("clock", Map.of(partition, 1L));
         backUp("timed");
         long untilMs = System.currentTimeMillis();
         try (Producer producer = Producer.open(site.client(Map.of("linger.ms", "10000")))) {
             for (int i = -1; i <= 1; i++) producer.send(Site.event("timed", 0, untilMs + i, "key", "at " + i));
         }
-        site.admin.groups().commit("clock", Map.of(partition, 4L));
-        site.admin.deleteRecords(Map.of(partition, 1L));
+        site.admin.groupOffsets().commit("clock", Map.of(partition, 4L));
+        site.admin.offsets().deleteRecords(Map.of(partition, 1L)).await().all();
         backUp("timed");
 
         assertEquals(0, restore("timed", "--until", untilMs).exit());
 
         assertEquals(List.of("0 old", "1 at -1", "2 at 0"), site.values("timed-back"));
-        assertEquals(1, site.admin.groups().committed("clock").get(new TopicPartition("timed-back", 0)).offset());
+        assertEquals(1, site.admin.groupOffsets().committed("clock").get(new TopicPartition("timed-back", 0)).offset());
     }
 
     @Test
@@ -197,7 +200,7 @@ class BackupTest {
         backUp("twice");
         assertTrue(site.say("restore", backups).err().contains("topic twice exists"));
         String source = restore("twice").out().split("[ :]")[1];
-        String mark = site.admin.topic("twice").topicId() + " of " + source;
+        String mark = site.admin.topics().find("twice").topicId() + " of " + source;
         site.run("topic", "alter", "twice-back", "-c", "moldau.restore.from=" + mark);
         try (Producer producer = Producer.open(site.client(Map.of("retries", "0", "enable.idempotence", "false")))) {
             assertThrows(CompletionException.class,
@@ -245,7 +248,7 @@ class BackupTest {
         backUp("marked");
         String source = Site.offline("backup", "ls", backups).out().lines().toList().getLast().split(" ")[0];
         site.run("topic", "create", "marked-back",
-                "-c", "moldau.restore.from=" + site.admin.topic("marked").topicId() + " of " + source);
+                "-c", "moldau.restore.from=" + site.admin.topics().find("marked").topicId() + " of " + source);
         // This is what a coordinator sends when a transaction times out that has added the partition.
         site.admin.transactions().abort(new TopicPartition("marked-back", 0), 7, (short) 1, 0);
 
@@ -292,7 +295,7 @@ class BackupTest {
     private void failAfterTheMark(String topic, Runnable beforeTheMark) {
         String target = topic + "-back";
         site.run("acl", "grant", "marker", "all", "topic", target);
-        try (Admin marker = Admin.open(site.as("marker", "secret"))) {
+        try (ClusterAdmin marker = ClusterAdmin.open(site.as("marker", "secret"))) {
             withStore(store -> {
                 var restore = new Restore(marker, store, RestorePlan.of(store, null).only(Pattern.compile(topic)),
                         new Restore.Options(target, -1, Map.of(), false, false, false), _ -> {});
@@ -307,11 +310,11 @@ class BackupTest {
     @Test
     void aTopicKeepsTheRetentionThatItHadFromItsBrokers() {
         site.run("topic", "create", "lasting");
-        setDefaultRetention(Admin.ConfigOp.SET, "-1");
+        setDefaultRetention(ConfigOp.SET, "-1");
         try {
             backUp("lasting");
         } finally {
-            setDefaultRetention(Admin.ConfigOp.DELETE, null);
+            setDefaultRetention(ConfigOp.DELETE, null);
         }
 
         assertEquals(0, restore("lasting").exit());
@@ -320,12 +323,13 @@ class BackupTest {
     }
 
     private static void setDefaultRetention(byte operation, String value) {
-        site.admin.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp("log.retention.ms", operation, value)));
+        site.admin.configs().alter(AdminConfigs.BROKER, "",
+                List.of(new ConfigOp("log.retention.ms", operation, value)));
         Site.await("the new default", () -> retention("lasting").equals("-1") == (value != null));
     }
 
     private static String retention(String topic) {
-        return site.admin.configs(Admin.TOPIC, topic, List.of("retention.ms")).getFirst().value();
+        return site.admin.configs().of(AdminConfigs.TOPIC, topic, List.of("retention.ms")).getFirst().value();
     }
 
     @Test
@@ -354,7 +358,7 @@ class BackupTest {
         site.run("topic", "create", "brief-restoring", "-c", "moldau.restore.from=elsewhere");
 
         backUpWith("brief-.*", note -> {
-            if (note.contains("brief-restoring")) site.admin.deleteTopic("brief-gone");
+            if (note.contains("brief-restoring")) site.admin.topics().delete("brief-gone");
         });
 
         withStore(store -> assertEquals(List.of("brief-stays"),
@@ -366,20 +370,21 @@ class BackupTest {
         var partition = new TopicPartition("trimmed", 0);
         site.run("topic", "create", "trimmed");
         site.write("trimmed", "read", "read meanwhile", "unread");
-        site.admin.groups().commit("trimmer", Map.of(partition, 1L));
+        site.admin.groupOffsets().commit("trimmer", Map.of(partition, 1L));
         // The note about this topic comes after the backup has read the groups, and before it reads the start offsets.
         site.run("topic", "create", "trimmed-restoring", "-c", "moldau.restore.from=elsewhere");
         backUpWith("trimmed.*", note -> {
             if (!note.contains("trimmed-restoring")) return;
-            site.admin.groups().commit("trimmer", Map.of(partition, 2L));
-            site.admin.deleteRecords(Map.of(partition, 2L));
+            site.admin.groupOffsets().commit("trimmer", Map.of(partition, 2L));
+            site.admin.offsets().deleteRecords(Map.of(partition, 2L)).await().all();
         });
 
         assertEquals(0, restore("trimmed").exit());
 
         // A consumer resets an offset below the start, by default to the end.
         assertEquals(List.of("2 unread"), site.values("trimmed-back"));
-        assertEquals(2, site.admin.groups().committed("trimmer").get(new TopicPartition("trimmed-back", 0)).offset());
+        assertEquals(2,
+                site.admin.groupOffsets().committed("trimmer").get(new TopicPartition("trimmed-back", 0)).offset());
     }
 
     @Test
@@ -397,7 +402,7 @@ class BackupTest {
         backUpWith("app-.*", note -> {
             if (!note.contains("is copied again") || isProcessed.getAndSet(true)) return;
             results.forEach(each -> site.write(each, "result"));
-            site.admin.deleteRecords(Map.of(new TopicPartition(purged, 0), 1L));
+            site.admin.offsets().deleteRecords(Map.of(new TopicPartition(purged, 0), 1L)).await().all();
         });
 
         for (String each : results) {
@@ -412,10 +417,10 @@ class BackupTest {
         site.run("topic", "create", "jobs");
         site.write("jobs", "done");
         assertEquals(Map.of(),
-                site.admin.groups().shares().alterOffsets("stopped", Map.of(new TopicPartition("jobs", 0), 1L)));
+                site.admin.shareOffsets().alter("stopped", Map.of(new TopicPartition("jobs", 0), 1L)));
         backUp("jobs");
-        site.admin.createPartitions("jobs", 2, null);
-        Site.await("the partition", () -> site.admin.partitions("jobs").size() == 2);
+        site.admin.topics().createPartitions("jobs", 2, null);
+        Site.await("the partition", () -> site.admin.topics().partitions("jobs").size() == 2);
         long untilMs = System.currentTimeMillis();
         Site.await("a later time", () -> System.currentTimeMillis() > untilMs);
         backUp("jobs");
@@ -425,7 +430,7 @@ class BackupTest {
 
         // Without a start offset, the group would begin at the end.
         var starts = new ArrayList<String>();
-        site.admin.groups().shares().starts("stopped").forEach((each, at) -> starts.add(each + "@" + at.offset()));
+        site.admin.shareOffsets().starts("stopped").forEach((each, at) -> starts.add(each + "@" + at.offset()));
         assertEquals(List.of("jobs-0@1", "jobs-newest-0@1", "jobs-newest-1@0", "jobs-until-0@1", "jobs-until-1@0"),
                 starts);
     }
@@ -480,7 +485,7 @@ class BackupTest {
         site.run("topic", "create", "erased");
         backUp("erased");
         site.run("topic", "delete", "erased", "--yes");
-        Site.await("the deletion", () -> site.admin.topic("erased") == null);
+        Site.await("the deletion", () -> site.admin.topics().find("erased") == null);
 
         assertTrue(site.say("backup", backups, "--keep", 1, "--allow-unencrypted").err()
                 .contains("none of its topics exists any more"));
@@ -492,7 +497,7 @@ class BackupTest {
         site.run("acl", "grant", "viewer", "describe", "cluster");
         var keys = DescribeUserScramCredentialsRequest.DEFAULT;
         var restore = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(WriteTxnMarkersRequest.Restore.DEFAULT));
-        try (Admin viewer = Admin.open(site.as("viewer", "secret"))) {
+        try (ClusterAdmin viewer = ClusterAdmin.open(site.as("viewer", "secret"))) {
             var plain = viewer.links().askAny(keys, DescribeUserScramCredentialsResponse.class);
 
             assertEquals(0, plain.results().getFirst().credentialInfos().getFirst().storedKey().length);
@@ -508,9 +513,9 @@ class BackupTest {
         site.run("topic", "create", "copy");
         backUp("copy");
         // A paused mirror connects to nothing.
-        site.admin.alterConfigs(Admin.BROKER, "", List.of(
-                new Admin.ConfigOp("moldau.mirror.m.source", Admin.ConfigOp.SET, site.server.bootstrapServers()),
-                new Admin.ConfigOp("moldau.mirror.m.state", Admin.ConfigOp.SET, "1 paused")));
+        site.admin.configs().alter(AdminConfigs.BROKER, "", List.of(
+                new ConfigOp("moldau.mirror.m.source", ConfigOp.SET, site.server.bootstrapServers()),
+                new ConfigOp("moldau.mirror.m.state", ConfigOp.SET, "1 paused")));
         site.run("topic", "create", "copy-back", "-c", "moldau.mirror=m", "-c", TopicMirror.PROMOTED_AT + "=1000:1");
 
         assertTrue(restore("copy").err().contains("topic copy-back is copied by mirror m"));
@@ -518,23 +523,24 @@ class BackupTest {
 
         site.admin.users().set("owner", ScramMechanism.SHA_512, 4096, new Secret("secret"));
         for (String each : List.of("copy-back", "copy-too")) site.run("acl", "grant", "owner", "all", "topic", each);
-        try (Admin owner = Admin.open(site.as("owner", "secret"))) {
-            owner.alterConfigs(Admin.TOPIC, "copy-back",
-                    List.of(new Admin.ConfigOp("retention.ms", Admin.ConfigOp.SET, "1000"),
-                            new Admin.ConfigOp(TopicMirror.PROMOTED_AT, Admin.ConfigOp.SET, "1000:1")));
-            var changes = new ArrayList<Admin.ConfigOp>();
-            for (String key : TopicMirror.MANAGED) changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
-            for (String key : TopicMirror.LASTING) changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.SET, "9999:9"));
-            changes.add(new Admin.ConfigOp(TopicMirror.PROMOTED_AT, Admin.ConfigOp.DELETE, "1000:1"));
-            for (Admin.ConfigOp each : changes) {
+        try (ClusterAdmin owner = ClusterAdmin.open(site.as("owner", "secret"))) {
+            owner.configs().alter(AdminConfigs.TOPIC, "copy-back",
+                    List.of(new ConfigOp("retention.ms", ConfigOp.SET, "1000"),
+                            new ConfigOp(TopicMirror.PROMOTED_AT, ConfigOp.SET, "1000:1")));
+            var changes = new ArrayList<ConfigOp>();
+            for (String key : TopicMirror.MANAGED) changes.add(new ConfigOp(key, ConfigOp.DELETE, null));
+            for (String key : TopicMirror.LASTING) changes.add(new ConfigOp(key, ConfigOp.SET, "9999:9"));
+            changes.add(new ConfigOp(TopicMirror.PROMOTED_AT, ConfigOp.DELETE, "1000:1"));
+            for (ConfigOp each : changes) {
                 var change = List.of(each);
                 assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
-                        assertThrows(Refused.class, () -> owner.alterConfigs(Admin.TOPIC, "copy-back", change)).code());
+                        assertThrows(Refused.class,
+                        () -> owner.configs().alter(AdminConfigs.TOPIC, "copy-back", change)).code());
             }
             for (String key : List.of(TopicMirror.NAME, TopicMirror.SOURCE_ID)) {
-                var mirrored = new Admin.NewTopic("copy-too", 1, (short) 1, Map.of(key, "m"));
+                var mirrored = new TopicSpec("copy-too", 1, (short) 1, Map.of(key, "m"));
                 assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
-                        assertThrows(Refused.class, () -> owner.createTopic(mirrored, false)).code());
+                        assertThrows(Refused.class, () -> owner.topics().create(mirrored, false)).code());
             }
         }
     }

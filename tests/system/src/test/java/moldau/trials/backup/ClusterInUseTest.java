@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.trials.backup.Site.Said;
 import moldau.wire.ScramMechanism;
 import org.junit.jupiter.api.AfterAll;
@@ -59,7 +61,7 @@ class ClusterInUseTest {
         Site.await("the ACL", () -> site.run("acl", "ls").contains("leaver"));
         site.backUp(backups, "--topics", "lost|ledger");
         site.run("acl", "revoke", "leaver", "describe", "topic", "ledger");
-        site.admin.deleteTopic("lost");
+        site.admin.topics().delete("lost");
         setDefaultRetention("2592000000");
 
         assertFalse(site.run("restore", backups, "--skip-existing", "--dry-run").contains("for all brokers"));
@@ -79,13 +81,13 @@ class ClusterInUseTest {
     }
 
     private static void setDefaultRetention(String ms) {
-        site.admin.alterConfigs(Admin.BROKER, "",
-                List.of(new Admin.ConfigOp("log.retention.ms", Admin.ConfigOp.SET, ms)));
+        site.admin.configs().alter(AdminConfigs.BROKER, "",
+                List.of(new ConfigOp("log.retention.ms", ConfigOp.SET, ms)));
         Site.await("the new default", () -> retention().equals(ms));
     }
 
     private static String retention() {
-        return site.admin.configs(Admin.TOPIC, "ledger", List.of("retention.ms")).getFirst().value();
+        return site.admin.configs().of(AdminConfigs.TOPIC, "ledger", List.of("retention.ms")).getFirst().value();
     }
 
     @Test
@@ -97,8 +99,8 @@ class ClusterInUseTest {
         for (int i = 0; i < 3; i++) site.backUp(backups, "--topics", "busy", "--keep", 2);
 
         assertEquals(3, Site.files(backups, ".jsonl").size());
-        site.admin.deleteTopic("customers");
-        Site.await("the deletion", () -> site.admin.topic("customers") == null);
+        site.admin.topics().delete("customers");
+        Site.await("the deletion", () -> site.admin.topics().find("customers") == null);
         assertTrue(site.say("restore", backups, "--skip-existing").err().contains("only the topics that match busy"));
         assertEquals(List.of("0 one"), site.values("customers"));
 
@@ -151,9 +153,9 @@ class ClusterInUseTest {
         var partition = new TopicPartition("read", 0);
         site.run("topic", "create", "read");
         site.write("read", "one", "two");
-        site.admin.groups().commit("reader", Map.of(partition, 1L));
+        site.admin.groupOffsets().commit("reader", Map.of(partition, 1L));
         site.backUp(backups, "--topics", "read");
-        site.admin.groups().commit("reader", Map.of(partition, 2L));
+        site.admin.groupOffsets().commit("reader", Map.of(partition, 2L));
         try (Consumer consumer = Consumer.open(site.client(Map.of("group.id", "reader")))) {
             consumer.subscribe(List.of("read"));
             Site.await("the assignment", () -> consumer.poll(Duration.ofMillis(10)).isEmpty()
@@ -165,10 +167,10 @@ class ClusterInUseTest {
             assertTrue(beside.exit() == 0 && beside.err().contains("reader has active members"), beside::toString);
             assertEquals(List.of("0 one", "1 two"), site.values("read-old"));
             assertTrue(offsets.exit() == 1 && offsets.err().contains("reader has active members"), offsets::toString);
-            assertEquals(2, site.admin.groups().committed("reader").get(partition).offset());
+            assertEquals(2, site.admin.groupOffsets().committed("reader").get(partition).offset());
         }
         Site.await("the empty group", () -> site.say("restore", backups, "--only", "offsets").exit() == 0);
-        assertEquals(1, site.admin.groups().committed("reader").get(partition).offset());
+        assertEquals(1, site.admin.groupOffsets().committed("reader").get(partition).offset());
     }
 
     @Test
@@ -199,7 +201,8 @@ class ClusterInUseTest {
     }
 
     private static long end(String topic) {
-        return site.admin.offsets(site.admin.partitions(topic), Admin.LATEST).get(new TopicPartition(topic, 0));
+        return site.admin.offsets().at(site.admin.topics().partitions(topic), AdminOffsets.LATEST)
+                .get(new TopicPartition(topic, 0));
     }
 
     @Test
@@ -213,7 +216,8 @@ class ClusterInUseTest {
             assertEquals(numbers(1500), values(fresh, "orders"));
             assertEquals(numbers(500), values(fresh, "copied"));
             assertEquals(Stream.concat(numbers(500).stream(), Stream.of("after")).toList(), values(fresh, "promoted"));
-            assertEquals(120, fresh.admin.groups().committed("clerk").get(new TopicPartition("promoted", 0)).offset());
+            assertEquals(120,
+                    fresh.admin.groupOffsets().committed("clerk").get(new TopicPartition("promoted", 0)).offset());
         }
     }
 

@@ -56,19 +56,19 @@ class DeletedSchemasTest {
             Said said = site.say("schema", "add", "counts-value", schema("long"));
 
             assertTrue(said.exit() != 0 && said.err().contains("moldau topic undelete _schemas"), said::toString);
-            assertNull(site.admin.topic(SchemaStore.TOPIC));
+            assertNull(site.admin.topics().find(SchemaStore.TOPIC));
             site.run("topic", "undelete", SchemaStore.TOPIC);
             assertEquals(first + 1, register(site, "counts-value", "long"));
 
             site.run("topic", "delete", SchemaStore.TOPIC, "--purge", "--yes");
-            Site.await("the deletion", () -> site.admin.topic(SchemaStore.TOPIC) == null);
+            Site.await("the deletion", () -> site.admin.topics().find(SchemaStore.TOPIC) == null);
             assertEquals(first, register(site, "prices-value", "double"));
         }
     }
 
     private static void delete(Site site) {
-        site.admin.deleteTopic(SchemaStore.TOPIC);
-        Site.await("the deletion", () -> site.admin.topic(SchemaStore.TOPIC) == null);
+        site.admin.topics().delete(SchemaStore.TOPIC);
+        Site.await("the deletion", () -> site.admin.topics().find(SchemaStore.TOPIC) == null);
     }
 
     private Path schema(String type) throws IOException {

@@ -14,11 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import moldau.base.settings.Secret;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.ScramMechanism;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +91,7 @@ class DisasterTest {
     }
 
     private static long end(Site site, String topic, int partition) {
-        return site.admin.offsets(List.of(new TopicPartition(topic, partition)), Admin.LATEST)
+        return site.admin.offsets().at(List.of(new TopicPartition(topic, partition)), AdminOffsets.LATEST)
                 .values().iterator().next();
     }
 
@@ -105,15 +107,16 @@ class DisasterTest {
         Site.await("compaction", () -> site.values("prices").size() < 40);
         site.write("emptied", "a", "b", "c");
         site.write("orders", "first", "second", "third");
-        site.admin.deleteRecords(Map.of(new TopicPartition("emptied", 0), 3L, new TopicPartition("orders", 0), 1L));
-        site.admin.groups().commitOffsets("billing", Map.of(
+        site.admin.offsets().deleteRecords(
+                Map.of(new TopicPartition("emptied", 0), 3L, new TopicPartition("orders", 0), 1L)).await().all();
+        site.admin.groupOffsets().commitEach("billing", Map.of(
                 new TopicPartition("orders", 0), new OffsetAndMetadata(2, Optional.of(0), "a note"),
                 new TopicPartition("archive", 0), new OffsetAndMetadata(40)));
-        site.admin.groups().shares().alterOffsets("workers", Map.of(new TopicPartition("orders", 0), 2L));
-        site.admin.alterConfigs(Admin.GROUP, "workers",
-                List.of(new Admin.ConfigOp("moldau.share.order.by.key", Admin.ConfigOp.SET, "true")));
-        site.admin.alterConfigs(Admin.BROKER, "",
-                List.of(new Admin.ConfigOp("message.max.bytes", Admin.ConfigOp.SET, "2000000")));
+        site.admin.shareOffsets().alter("workers", Map.of(new TopicPartition("orders", 0), 2L));
+        site.admin.configs().alter(AdminConfigs.GROUP, "workers",
+                List.of(new ConfigOp("moldau.share.order.by.key", ConfigOp.SET, "true")));
+        site.admin.configs().alter(AdminConfigs.BROKER, "",
+                List.of(new ConfigOp("message.max.bytes", ConfigOp.SET, "2000000")));
         site.admin.users().set("alice", ScramMechanism.SHA_512, 4096, new Secret("secret"));
         site.run("acl", "grant", "alice", "read", "topic", "orders");
         site.run("quota", "set", "user", "alice", "--produce", "10MB");
@@ -150,14 +153,15 @@ class DisasterTest {
                     site.run("topic", "describe", topic, "-o", "json")
                             .replaceAll("\"(id|local\\w*|remote[A-Z]\\w*)\":[^,}]*", ""));
         }
-        site.admin.groups().committed("billing")
+        site.admin.groupOffsets().committed("billing")
                 .forEach((partition, at) -> all.put("billing " + partition, at.offset() + " " + at.metadata()));
-        site.admin.groups().shares().starts("workers")
+        site.admin.shareOffsets().starts("workers")
                 .forEach((partition, at) -> all.put("workers " + partition, at.offset()));
         all.put("settings of _schemas", site.run("topic", "describe", "_schemas").split("PARTITION")[0]
-                .replace(site.admin.topic("_schemas").topicId().toString(), ""));
-        all.put("group setting", site.admin.configs(Admin.GROUP, "workers", List.of("moldau.share.order.by.key")));
-        all.put("broker setting", site.admin.configs(Admin.BROKER, "", List.of("message.max.bytes")));
+                .replace(site.admin.topics().find("_schemas").topicId().toString(), ""));
+        all.put("group setting",
+                site.admin.configs().of(AdminConfigs.GROUP, "workers", List.of("moldau.share.order.by.key")));
+        all.put("broker setting", site.admin.configs().of(AdminConfigs.BROKER, "", List.of("message.max.bytes")));
         for (String each : List.of("acl", "quota", "user", "schema")) all.put(each, site.run(each, "ls"));
         all.put("schema text", site.run("schema", "get", "orders-value"));
         return all;

@@ -53,7 +53,7 @@ class EncryptedBackupTest {
     private static void fill(Site site) {
         site.run("topic", "create", TOPIC);
         site.write(TOPIC, "diagnosis one");
-        site.admin.groups().commit("cardiology", Map.of(new TopicPartition(TOPIC, 0), 1L));
+        site.admin.groupOffsets().commit("cardiology", Map.of(new TopicPartition(TOPIC, 0), 1L));
         site.admin.users().set("nurse-ann", ScramMechanism.SHA_512, 4096, new Secret("secret"));
         site.run("acl", "grant", "nurse-ann", "read", "topic", TOPIC);
     }
@@ -94,7 +94,7 @@ class EncryptedBackupTest {
             }
             Path away = Files.move(records, home.resolve("away"));
             assertSays(site.say(restore), 1, records + " is missing");
-            assertNull(site.admin.topic("back"));
+            assertNull(site.admin.topics().find("back"));
             Files.move(away, records);
             site.run(restore);
             assertEquals(List.of("0 diagnosis one", "1 diagnosis two"), site.values("back"));
@@ -109,7 +109,7 @@ class EncryptedBackupTest {
             String first = """
                     {"format":"moldau-backup","version":1,"id":"20200101T000000.000Z","clusterId":"%s",\
                     "startedMs":0,"finishedMs":0,"topicCount":0,"bytes":0,"newBytes":0}
-                    """.formatted(site.admin.describeCluster().clusterId());
+                    """.formatted(site.admin.nodes().describe().clusterId());
             String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(first.getBytes(UTF_8)));
             Files.writeString(Files.createDirectories(backups.resolve("backups")).resolve("20200101T000000.000Z.jsonl"),
                     first + "{\"sha256\":\"" + sum + "\"}\n");

@@ -81,7 +81,7 @@ class ErasureTest {
 
             site.run("topic", "alter", "dead-letters", "-c", "retention.ms=1");
             site.run("topic", "delete", "dropped", "--purge", "--yes");
-            site.admin.deleteRecords(Map.of(new TopicPartition("slow", 0), 1L));
+            site.admin.offsets().deleteRecords(Map.of(new TopicPartition("slow", 0), 1L)).await().all();
             Site.await("retention", () -> site.values("dead-letters").isEmpty());
             site.backUp(backups, "--keep", 1);
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.Map;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
@@ -23,15 +23,15 @@ class LateCoordinatorTest {
     void aRestoreWaitsUntilTheCoordinatorKnowsTheNewTopic(@TempDir Path backups) {
         try (Moldau node = Moldau.builder().topic("orders", 1).start()) {
             var client = Map.of("bootstrap.servers", node.bootstrapServers());
-            try (Admin admin = Admin.open(client); Producer producer = Producer.open(client)) {
+            try (ClusterAdmin admin = ClusterAdmin.open(client); Producer producer = Producer.open(client)) {
                 producer.send(Event.of("orders", null, new byte[1])).join();
-                admin.groups().commit("billing", Map.of(new TopicPartition("orders", 0), 1L));
+                admin.groupOffsets().commit("billing", Map.of(new TopicPartition("orders", 0), 1L));
                 succeeds(Site.sayWith(client, "backup", backups, "--allow-unencrypted"));
 
                 node.refuse(RequestKind.OFFSET_COMMIT, "UNKNOWN_TOPIC_OR_PARTITION", 2);
                 succeeds(Site.sayWith(client, "restore", backups, "--topics", "orders", "--as", "copy"));
 
-                assertEquals(1, admin.groups().committed("billing").get(new TopicPartition("copy", 0)).offset());
+                assertEquals(1, admin.groupOffsets().committed("billing").get(new TopicPartition("copy", 0)).offset());
             }
         }
     }

@@ -23,12 +23,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.Server;
 import moldau.trials.kit.FreePort;
 
@@ -39,7 +40,7 @@ final class Site implements AutoCloseable {
     final Path data;
     final Path remote;
     final Server server;
-    final Admin admin;
+    final ClusterAdmin admin;
     private final String saslAddress = "127.0.0.1:" + FreePort.next();
 
     record Said(int exit, String out, String err) {}
@@ -65,7 +66,7 @@ final class Site implements AutoCloseable {
                 "share.coordinator.state.topic.num.partitions", "1", "log.cleaner.backoff.ms", "50"));
         settings.putAll(more);
         server = Server.startDevelopment(settings);
-        admin = Admin.open(client(Map.of()));
+        admin = ClusterAdmin.open(client(Map.of()));
     }
 
     Map<String, String> client(Map<String, String> more) {
@@ -122,8 +123,8 @@ final class Site implements AutoCloseable {
 
     /// All records of a topic, each as `partition@offset timestamp key=value`, sorted by partition.
     List<String> records(String topic, String isolation) {
-        List<TopicPartition> partitions = admin.partitions(topic);
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        List<TopicPartition> partitions = admin.topics().partitions(topic);
+        Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
         var found = new ArrayList<Received>();
         try (Consumer consumer = Consumer.open(client(Map.of("isolation.level", isolation)))) {
             consumer.assign(partitions);

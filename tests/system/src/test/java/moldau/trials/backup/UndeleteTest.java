@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import moldau.base.settings.Secret;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
-import moldau.client.TopicTrash;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.trials.backup.Site.Said;
 import moldau.wire.ScramMechanism;
 import org.junit.jupiter.api.Tag;
@@ -40,23 +40,23 @@ class UndeleteTest {
                 Producer aborting = Producer.open(site.client(Map.of("transactional.id", "aborting")))) {
             site.run("topic", "create", "orders", "--retention", "30d", "-c", "moldau.durability=fsync");
             site.write("orders", "trimmed", "kept");
-            site.admin.deleteRecords(Map.of(ORDERS, 1L));
-            site.admin.groups().commit("billing", Map.of(ORDERS, 2L));
-            site.admin.groups().shares().alterOffsets("workers", Map.of(ORDERS, 2L));
+            site.admin.offsets().deleteRecords(Map.of(ORDERS, 1L)).await().all();
+            site.admin.groupOffsets().commit("billing", Map.of(ORDERS, 2L));
+            site.admin.shareOffsets().alter("workers", Map.of(ORDERS, 2L));
             begin(committing, "committed");
             begin(aborting, "aborted");
             described = site.run("topic", "describe", "orders").split("PARTITION")[0];
-            id = site.admin.topic("orders").topicId().toString();
+            id = site.admin.topics().find("orders").topicId().toString();
 
             assertTrue(site.say("topic", "delete", "orders", "--yes").err().contains("moldau topic undelete orders"));
-            assertEquals(Map.of(), site.admin.groups().committed("billing"));
+            assertEquals(Map.of(), site.admin.groupOffsets().committed("billing"));
             committing.commitTransaction();
             aborting.abortTransaction();
             Site.await("both transactions", () -> !site.run("txn", "ls").contains("Prepare"));
             site.run("topic", "create", "orders");
-            assertEquals(Map.of(), site.admin.groups().committed("billing"));
+            assertEquals(Map.of(), site.admin.groupOffsets().committed("billing"));
             site.write("orders", "of the namesake");
-            site.admin.groups().commit("billing", Map.of(ORDERS, 1L));
+            site.admin.groupOffsets().commit("billing", Map.of(ORDERS, 1L));
             assertTrue(site.say("topic", "undelete", "orders").err().contains("--id " + id));
         }
         try (var site = new Site(home, KEEPS)) {
@@ -65,8 +65,8 @@ class UndeleteTest {
 
             assertEquals(List.of("1 kept", "2 committed"), site.values("orders"));
             assertEquals(described, site.run("topic", "describe", "orders").split("PARTITION")[0]);
-            assertEquals(2, site.admin.groups().committed("billing").get(ORDERS).offset());
-            assertEquals(2, site.admin.groups().shares().starts("workers").get(ORDERS).offset());
+            assertEquals(2, site.admin.groupOffsets().committed("billing").get(ORDERS).offset());
+            assertEquals(2, site.admin.shareOffsets().starts("workers").get(ORDERS).offset());
 
             site.run("topic", "delete", "orders", "--purge", "--yes");
             assertEquals("", site.run("topic", "undelete", "-o", "json"));
@@ -107,12 +107,12 @@ class UndeleteTest {
             assertTrue(listed.out().contains("orders") && !listed.out().contains("secrets"), listed::toString);
             assertEquals(5, Site.sayWith(viewer, "topic", "undelete", "orders").exit());
             assertEquals(5, Site.sayWith(viewer, "topic", "delete", "orders", "--purge", "--yes").exit());
-            assertEquals(2, new TopicTrash(site.admin).list().size());
+            assertEquals(2, site.admin.trash().list().size());
 
-            site.admin.alterConfigs(Admin.BROKER, "", List.of(
-                    new Admin.ConfigOp("moldau.topic.undelete.min.free.percent", Admin.ConfigOp.SET, "100")));
+            site.admin.configs().alter(AdminConfigs.BROKER, "", List.of(
+                    new ConfigOp("moldau.topic.undelete.min.free.percent", ConfigOp.SET, "100")));
             Site.await("the purge", () -> Site.files(site.data, "-delete").isEmpty());
-            assertEquals(List.of(), new TopicTrash(site.admin).list());
+            assertEquals(List.of(), site.admin.trash().list());
         }
     }
 }

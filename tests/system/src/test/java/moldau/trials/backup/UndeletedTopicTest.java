@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.Optional;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.net.Wait;
 import moldau.status.UndeletedTopic;
 import moldau.test.Moldau;
@@ -20,8 +21,8 @@ class UndeletedTopicTest {
     @Test
     void aPartitionWithoutALeaderIsAnObstacle() {
         try (MoldauCluster cluster = Moldau.builder().startCluster(3);
-                Admin admin = Admin.open(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
-            admin.createTopic(new Admin.NewTopic("orders", 3, (short) 1, Map.of()), false);
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            admin.topics().create(new TopicSpec("orders", 3, (short) 1, Map.of()), false);
             assertEquals(Optional.empty(), UndeletedTopic.obstacle(admin, "orders"));
 
             cluster.nodes().getLast().stop();

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.TestNode;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -52,7 +53,7 @@ class ClientTwinsTest {
     private final Set<Long> raced = new ConcurrentSkipListSet<>();
     private BiFunction<TwinStage, Long, List<String>> twin;
     private Admin admin;
-    private moldau.client.Admin wire;
+    private ClusterAdmin wire;
 
     private static List<Long> seeds() {
         String only = System.getProperty("twins.only");
@@ -76,7 +77,7 @@ class ClientTwinsTest {
         var failed = new ArrayList<Long>();
         try (var node = TestNode.alone(dir.resolve("node"), NODE);
                 var apaches = Admin.create(Map.of("bootstrap.servers", node.bootstrap(), "retry.backoff.ms", 10));
-                var ours = moldau.client.Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+                var ours = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
                 sides; var seeds = Executors.newFixedThreadPool(SEEDS_AT_ONCE)) {
             admin = apaches;
             wire = ours;

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.common.serialization.StringSerializer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.kit.FreePort;
@@ -39,12 +40,12 @@ class FirstBatchTest {
     static Path home;
 
     private static TestNode node;
-    private static Admin admin;
+    private static ClusterAdmin admin;
 
     @BeforeAll
     static void start() {
         node = TestNode.alone(home, Map.of("auto.create.topics.enable", "false", "listeners", LISTENERS));
-        admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
     }
 
     @AfterAll
@@ -77,7 +78,7 @@ class FirstBatchTest {
     void aProducerGoesOnCountingInATopicThatIsCreatedAgain() throws IOException {
         create("again");
         assertEquals(Errors.NONE, produce("again", 7, 0));
-        admin.deleteTopic("again");
+        admin.topics().delete("again");
         create("again");
 
         assertEquals(Errors.NONE, produce("again", 7, 1));
@@ -90,7 +91,7 @@ class FirstBatchTest {
         try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.bootstrap(),
                 "batch.size", 100, "retry.backoff.ms", 5), new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("forgotten", "in its former life")).get();
-            admin.deleteTopic("forgotten");
+            admin.topics().delete("forgotten");
             stop();
             start();
             create("forgotten");
@@ -103,7 +104,7 @@ class FirstBatchTest {
     }
 
     private static void create(String topic) {
-        admin.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec(topic, 1, (short) 1, Map.of()), false);
     }
 
     private static Errors produce(String topic, long producerId, int sequence) throws IOException {

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,8 +38,8 @@ class ImportsTest {
     }
 
     private String topic(String name) {
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
-            admin.createTopic(new Admin.NewTopic(name, 3, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
+            admin.topics().create(new TopicSpec(name, 3, (short) 1, Map.of()), false);
         }
         return name;
     }

@@ -14,8 +14,11 @@ import java.util.concurrent.Future;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import moldau.base.metrics.Reading;
-import moldau.client.Admin;
 import moldau.client.Consumer;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.TestNode;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -94,14 +97,14 @@ class KilledConsumerTest {
     @Test
     void theirPartitionsMoveBeforeTheirSessionEnds(@TempDir Path dir) throws Exception {
         try (var node = TestNode.alone(dir, Map.of("group.initial.rebalance.delay.ms", "0"));
-                var admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+                var admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
                 var threads = Executors.newCachedThreadPool()) {
             address = node.bootstrap();
-            admin.createTopic(new Admin.NewTopic("t", 2, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec("t", 2, (short) 1, Map.of()), false);
             var killed = new ArrayList<Callable<Long>>();
             var staying = new ArrayList<Future<Long>>();
-            admin.alterConfigs(Admin.GROUP, "apache-removed",
-                    List.of(new Admin.ConfigOp("moldau.remove.disconnected.members", Admin.ConfigOp.SET, "all")));
+            admin.configs().alter(AdminConfigs.GROUP, "apache-removed",
+                    List.of(new ConfigOp("moldau.remove.disconnected.members", ConfigOp.SET, "all")));
             killed.add(() -> takeOverMs(() -> apaches("apache-removed"), BEFORE_SESSION_MS));
             staying.add(threads.submit(() -> takeOverMs(() -> apaches("apache-stays"), 10_000)));
             for (String each : List.of("classic", "consumer")) {

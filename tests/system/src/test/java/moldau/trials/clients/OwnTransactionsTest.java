@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
@@ -26,6 +25,8 @@ import moldau.client.common.serialization.StringSerializer;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.KafkaConsumer;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.kit.NodeProcess;
@@ -53,12 +54,12 @@ class OwnTransactionsTest {
     static Path home;
 
     private static NodeProcess node;
-    private static Admin admin;
+    private static ClusterAdmin admin;
 
     @BeforeAll
     static void start() {
         node = NodeProcess.in(home).start(SETTINGS);
-        admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
     }
 
     @AfterAll
@@ -97,7 +98,7 @@ class OwnTransactionsTest {
 
         assertEquals(List.of("a0", "b0", "b1", "b3", "a4", "b4"), committed(topic, 0, 6));
         assertEquals(List.of("a1", "a3"), committed(topic, 1, 2));
-        assertEquals(4, admin.groups().committed("group-" + version).get(source).offset());
+        assertEquals(4, admin.groupOffsets().committed("group-" + version).get(source).offset());
         int first = epochs.getFirst();
         if (version == 2) {
             assertEquals(List.of(first, first + 1, first + 2, first + 3, first + 4, first + 5), epochs);
@@ -175,7 +176,7 @@ class OwnTransactionsTest {
     }
 
     private static void create(String topic, int partitions) {
-        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec(topic, partitions, (short) 1, Map.of()), false);
     }
 
     private static void level(int version) {

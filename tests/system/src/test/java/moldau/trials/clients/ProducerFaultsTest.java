@@ -23,7 +23,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import javax.management.ObjectName;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
@@ -40,6 +39,8 @@ import moldau.client.common.serialization.Serializer;
 import moldau.client.common.serialization.StringDeserializer;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.consumer.KafkaConsumer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.BufferExhaustedException;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.Partitioner;
@@ -71,14 +72,14 @@ class ProducerFaultsTest {
     static Path home;
 
     private static TestNode node;
-    private static Admin admin;
+    private static ClusterAdmin admin;
 
     @BeforeAll
     static void start() {
         node = TestNode.alone(home, Map.of("auto.create.topics.enable", "false", "transaction.state.log.num.partitions",
                 "1", "transaction.abort.timed.out.transaction.cleanup.interval.ms", "100"));
-        admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
-        admin.createTopic(new Admin.NewTopic(NARROW, 1, (short) 1, Map.of("max.message.bytes", "900")), false);
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
+        admin.topics().create(new TopicSpec(NARROW, 1, (short) 1, Map.of("max.message.bytes", "900")), false);
     }
 
     @AfterAll
@@ -443,7 +444,7 @@ class ProducerFaultsTest {
     }
 
     private static String topic(String name) {
-        admin.createTopic(new Admin.NewTopic(name, 1, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec(name, 1, (short) 1, Map.of()), false);
         return name;
     }
 

@@ -1,5 +1,10 @@
 package moldau.trials.clients;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -42,6 +47,7 @@ import moldau.client.consumer.AcknowledgeType;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.ConsumerRecords;
 import moldau.client.consumer.KafkaShareConsumer;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.test.Moldau;
@@ -54,10 +60,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Our share consumer on a node: what each call sends, returns and throws.
 @Timeout(120)
@@ -334,9 +336,8 @@ class ShareConsumerCallsTest {
         queue("lines", "a", "b", "c");
         assertEquals("a\n", moldau("consume", "lines", "--share", "people", "--from-beginning", "-n", "1"));
         assertTrue(moldau("group", "describe", "people").startsWith("people: Empty, members 0, lag 2, share group"));
-        try (var plain = moldau.client.Admin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
-            assertEquals(1, plain.groups().progressAt(1).stream().filter(it -> it.group().groupId().equals("people"))
-                    .findFirst().orElseThrow().committed().get(new TopicPartition("lines", 0)).offset());
+        try (var plain = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
+            assertEquals(1, plain.shareOffsets().starts("people").get(new TopicPartition("lines", 0)).offset());
         }
         assertEquals("b\nc\n", moldau("consume", "lines", "--share", "people", "--from-beginning", "--exit"));
         moldau("group", "reset", "people", "--to", "-1", "--yes");

@@ -32,6 +32,7 @@ import moldau.client.common.serialization.StringSerializer;
 import moldau.client.consumer.ConsumerRebalanceListener;
 import moldau.client.consumer.KafkaConsumer;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.client.producer.RecordMetadata;
@@ -430,7 +431,7 @@ class ThrowingPluginsTest {
             try (var reader = moldau.client.Consumer.open(Map.of("bootstrap.servers", node.bootstrap(),
                     "isolation.level", "read_committed", "auto.offset.reset", "earliest", "fetch.max.wait.ms", "20"))) {
                 reader.assign(partition);
-                long end = reader.admin().offsets(Map.of(partition.getFirst(), moldau.client.Admin.LATEST), (byte) 0)
+                long end = reader.admin().offsets().at(Map.of(partition.getFirst(), AdminOffsets.LATEST), (byte) 0)
                         .get(partition.getFirst()).offset();
                 TwinStage.await("the topic is read", 0, () -> {
                     reader.poll(Duration.ofMillis(20)).forEach(each -> values.add(new String(each.value())));

@@ -22,6 +22,7 @@ import moldau.base.sim.Universe;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.config.AdminSettings;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Links;
 import moldau.trials.simulation.Guest;
 import moldau.trials.simulation.Plan;
@@ -74,7 +75,7 @@ class SimulatedBalancerTest {
             var texts = Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", "10000");
             links = Links.of(universe.host("balancer").boot(1), Settings.parse(AdminSettings.TABLE, texts).orThrow(),
                     60_000);
-            client = new BalanceClient(links, true);
+            client = new BalanceClient(new ClusterAdmin(links), true);
             survey();
         }
 

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.TestNode;
 
@@ -25,7 +27,7 @@ public final class ContractCluster implements AutoCloseable {
 
     private final Path directory;
     private final int port = FreePort.next();
-    private final Admin admin = Admin.open(Map.of("bootstrap.servers", address()));
+    private final ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", address()));
     private TestNode node;
 
     ContractCluster(Path directory) {
@@ -54,7 +56,7 @@ public final class ContractCluster implements AutoCloseable {
     }
 
     public void create(String topic, int partitions) {
-        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec(topic, partitions, (short) 1, Map.of()), false);
     }
 
     /// Writes records to partition 0 in one batch, each with its text as both key and value.
@@ -70,13 +72,13 @@ public final class ContractCluster implements AutoCloseable {
 
     /// The group's offset in partition 0, or 0 if it has none.
     public long committed(String group, String topic) {
-        var found = admin.groups().committed(group).get(new TopicPartition(topic, 0));
+        var found = admin.groupOffsets().committed(group).get(new TopicPartition(topic, 0));
         return found == null ? 0 : found.offset();
     }
 
     /// The end offset of partition 0.
     public long end(String topic) {
-        return admin.offsets(List.of(new TopicPartition(topic, 0)), Admin.LATEST).firstEntry().getValue();
+        return admin.offsets().at(List.of(new TopicPartition(topic, 0)), AdminOffsets.LATEST).firstEntry().getValue();
     }
 
     @Override

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
@@ -51,8 +51,8 @@ class FarMirrorBenchmark {
             Server source = start(nodes, home.resolve("source"), sourcePort, toSource);
             Server target = start(nodes, home.resolve("target"), targetPort, toTarget);
             try (var toRegistry = new FarPort(URI.create(source.consoleAddress().orElseThrow()).getPort(), ROUND_TRIP);
-                    Admin there = Admin.open(source.clientSettings());
-                    Admin here = Admin.open(target.clientSettings())) {
+                    ClusterAdmin there = ClusterAdmin.open(source.clientSettings());
+                    ClusterAdmin here = ClusterAdmin.open(target.clientSettings())) {
                 fill(source, there);
                 var laptop = new MirrorSide(toTarget.address());
                 laptop.moldau("mirror", "create", "dr", "--from", toSource.address(),
@@ -82,8 +82,8 @@ class FarMirrorBenchmark {
         return new RegistryClient(new RemoteRegistry(of.consoleAddress().orElseThrow()));
     }
 
-    private static void fill(Server source, Admin admin) {
-        NAMES.forEach(each -> admin.createTopic(new Admin.NewTopic(each, PARTITIONS_EACH, (short) 1, Map.of()), false));
+    private static void fill(Server source, ClusterAdmin admin) {
+        NAMES.forEach(each -> admin.topics().create(new TopicSpec(each, PARTITIONS_EACH, (short) 1, Map.of()), false));
         try (var producer = new MirrorSide(source.bootstrapServers()).producer()) {
             for (String topic : NAMES) {
                 for (int i = 0; i < PARTITIONS_EACH * SECONDS; i++) {
@@ -99,22 +99,22 @@ class FarMirrorBenchmark {
         commit(admin, 1);
     }
 
-    private static void commit(Admin admin, long offset) {
+    private static void commit(ClusterAdmin admin, long offset) {
         var offsets = new HashMap<String, Map<TopicPartition, Long>>();
         NAMES.forEach(name -> offsets.put(name, IntStream.range(0, PARTITIONS_EACH).boxed()
                 .collect(Collectors.toMap(i -> new TopicPartition(name, i), _ -> offset))));
-        new BulkOffsets(admin.links()).commit(offsets).await().all();
+        admin.groupOffsets().commit(offsets).await().all();
     }
 
     /// @return 0 while a group lacks an offset
-    private static long lowestOffset(Admin admin) {
-        var all = new BulkOffsets(admin.links()).committed(NAMES).await().all().values().stream()
+    private static long lowestOffset(ClusterAdmin admin) {
+        var all = admin.groupOffsets().committed(NAMES).await().all().values().stream()
                 .flatMap(each -> each.values().stream()).mapToLong(each -> each.offset()).summaryStatistics();
         return all.getCount() < TOPICS * PARTITIONS_EACH ? 0 : all.getMin();
     }
 
     /// Returns the longest time from a commit at the source until all groups are at least so far in the copy.
-    private static long longestDelayNanos(Admin there, Admin here) throws InterruptedException {
+    private static long longestDelayNanos(ClusterAdmin there, ClusterAdmin here) throws InterruptedException {
         var uncopied = new TreeMap<Long, Long>();
         long beganNanos = System.nanoTime();
         long longest = 0;

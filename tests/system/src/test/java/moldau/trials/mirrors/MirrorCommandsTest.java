@@ -29,7 +29,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
 import moldau.base.tls.Authority;
-import moldau.client.Admin.ConfigOp;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
@@ -118,12 +120,12 @@ class MirrorCommandsTest {
         var schema = SchemaDefinition.of(new JsonFields(Map.of("schema", "\"string\"")));
         schemas.setMode("", "IMPORT", true);
         schemas.register("orders-value", schema, false, Map.of("id", 100_007, "version", 3));
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", source.address()))) {
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", source.address()))) {
             admin.users().set("mirror", ScramMechanism.SHA_512, ScramMechanism.ITERATIONS_MIN, new Secret(PASSWORD));
         }
         source.moldau("topic", "create", "orders", "other", "-p", "1", "--retention", "3d").orFail();
         source.moldau("quota", "set", "user", "alice", "--produce", "10MB").orFail();
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", source.address()))) {
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", source.address()))) {
             admin.links().askAny(new CreateAclsRequest(Stream.of("orders", "other").map(each ->
                     new CreateAclsRequest.Creation((byte) 2, each, (byte) 3, "User:alice", "*", (byte) 3, (byte) 3))
                     .toList()), CreateAclsResponse.class);
@@ -183,10 +185,10 @@ class MirrorCommandsTest {
     /// What the protocol, the console, the log, a backup and a dump of the metadata log say about the settings.
     private String everythingShown(Server server, MirrorSide side) throws Exception {
         var shown = new StringBuilder(side.moldau("cluster", "extensions").text());
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
-            shown.append(admin.configs(moldau.client.Admin.BROKER, "", null))
-                    .append(admin.configs(moldau.client.Admin.BROKER, "1", null))
-                    .append(admin.configs(moldau.client.Admin.TOPIC, "orders", null));
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", side.address()))) {
+            shown.append(admin.configs().of(AdminConfigs.BROKER, "", null))
+                    .append(admin.configs().of(AdminConfigs.BROKER, "1", null))
+                    .append(admin.configs().of(AdminConfigs.TOPIC, "orders", null));
         }
         shown.append(awaitPage(server, "/metrics", "moldau_server_mirror_lag{"))
                 .append(awaitPage(server, "/api/mirrors", "\"lag\":0"))
@@ -256,8 +258,8 @@ class MirrorCommandsTest {
 
         target.moldau("mirror", "verify", "old", "--accept-left-out").orFail();
         source.moldau("topic", "create", "news", "-p", "1").orFail();
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", source.address()))) {
-            admin.groups().commit("late", Map.of(QUEUE, 1L));
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", source.address()))) {
+            admin.groupOffsets().commit("late", Map.of(QUEUE, 1L));
         }
         String verified = target.moldau("mirror", "verify", "old").text();
         assertTrue(verified.contains("topic news matches") && verified.contains("group late is at offset 1"), verified);
@@ -314,8 +316,8 @@ class MirrorCommandsTest {
         Server server = start("target", "", Map.of());
         var target = new MirrorSide(server.bootstrapServers());
         // A paused mirror connects to nothing.
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", target.address()))) {
-            admin.alterConfigs(moldau.client.Admin.BROKER, "", List.of(
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", target.address()))) {
+            admin.configs().alter(AdminConfigs.BROKER, "", List.of(
                     new ConfigOp("moldau.mirror.dr.source", ConfigOp.SET, target.address()),
                     new ConfigOp("moldau.mirror.dr.state", ConfigOp.SET, "1 paused")));
         }
@@ -410,15 +412,15 @@ class MirrorCommandsTest {
     }
 
     private static void startWorkersAt(MirrorSide side, long offset) {
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
-            assertEquals(Map.of(), admin.groups().shares().alterOffsets("workers", Map.of(QUEUE, offset)));
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", side.address()))) {
+            assertEquals(Map.of(), admin.shareOffsets().alter("workers", Map.of(QUEUE, offset)));
         }
     }
 
     /// @return -1 if the share group has no offset
     private static long workersStart(MirrorSide side) {
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
-            var start = admin.groups().shares().starts("workers").get(QUEUE);
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", side.address()))) {
+            var start = admin.shareOffsets().starts("workers").get(QUEUE);
             return start == null ? -1 : start.offset();
         }
     }

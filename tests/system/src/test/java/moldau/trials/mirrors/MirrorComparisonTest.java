@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.server.Server;
@@ -67,13 +70,13 @@ class MirrorComparisonTest {
         source.moldau("topic", "create", "orders", "-p", "1").orFail();
     }
 
-    private static Admin admin(MirrorSide side) {
-        return Admin.open(Map.of("bootstrap.servers", side.address()));
+    private static ClusterAdmin admin(MirrorSide side) {
+        return ClusterAdmin.open(Map.of("bootstrap.servers", side.address()));
     }
 
     private static void commit(MirrorSide side, String group, long offset) {
-        try (Admin admin = admin(side)) {
-            admin.groups().commit(group, Map.of(ORDERS, offset));
+        try (ClusterAdmin admin = admin(side)) {
+            admin.groupOffsets().commit(group, Map.of(ORDERS, offset));
         }
     }
 
@@ -129,10 +132,11 @@ class MirrorComparisonTest {
         });
         assertEquals(List.of("User:shop billing", "User:shop orders"), aclsHere());
         assertFalse(target.moldau("quota", "ls").orFail().contains("other"));
-        try (Admin admin = admin(target)) {
+        try (ClusterAdmin admin = admin(target)) {
             assertEquals("fsync",
-                    admin.configs(Admin.TOPIC, "_schemas", List.of("moldau.durability")).getFirst().value());
-            var refused = assertThrows(Refused.class, () -> admin.createPartitions("orders", 2, null));
+                    admin.configs().of(AdminConfigs.TOPIC, "_schemas", List.of("moldau.durability")).getFirst()
+                    .value());
+            var refused = assertThrows(Refused.class, () -> admin.topics().createPartitions("orders", 2, null));
             assertTrue(refused.getMessage().contains("Add the partitions there"), refused.getMessage());
         }
 
@@ -163,11 +167,11 @@ class MirrorComparisonTest {
             assertFails("the record at offset 0 differs", "mirror " + each);
         }
         target.awaitStatus("is running");
-        try (Admin admin = admin(target)) {
+        try (ClusterAdmin admin = admin(target)) {
             // This is what an interrupted promotion with --skip-records leaves.
-            admin.alterConfigs(Admin.BROKER, "", List.of(
-                    new Admin.ConfigOp("moldau.mirror.old.still.ms", Admin.ConfigOp.SET, "3600000"),
-                    new Admin.ConfigOp("moldau.mirror.old.state", Admin.ConfigOp.SET, "2 promoting")));
+            admin.configs().alter(AdminConfigs.BROKER, "", List.of(
+                    new ConfigOp("moldau.mirror.old.still.ms", ConfigOp.SET, "3600000"),
+                    new ConfigOp("moldau.mirror.old.state", ConfigOp.SET, "2 promoting")));
         }
         target.awaitStatus("is promoting");
         assertFails("nothing was promoted", "mirror promote old");
@@ -181,8 +185,8 @@ class MirrorComparisonTest {
     @Test
     void aStoppedPartitionIsNotTakenForLag() throws Exception {
         start(Map.of("log.cleaner.backoff.ms", "100"));
-        try (Admin admin = admin(source)) {
-            admin.createTopic(new Admin.NewTopic("prices", 1, (short) 1, Map.of("cleanup.policy", "compact",
+        try (ClusterAdmin admin = admin(source)) {
+            admin.topics().create(new TopicSpec("prices", 1, (short) 1, Map.of("cleanup.policy", "compact",
                     "delete.retention.ms", "1", "max.compaction.lag.ms", "100")), false);
         }
         source.write("prices", 1, "copied");
@@ -315,8 +319,8 @@ class MirrorComparisonTest {
             assertFails("has no offset here, where it has members", "mirror promote old --dry-run");
         }
         target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
-        try (Admin admin = admin(target)) {
-            assertEquals(2, admin.groups().committed("billing").get(ORDERS).offset());
+        try (ClusterAdmin admin = admin(target)) {
+            assertEquals(2, admin.groupOffsets().committed("billing").get(ORDERS).offset());
         }
     }
 }

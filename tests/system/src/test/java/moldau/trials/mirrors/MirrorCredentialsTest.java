@@ -10,8 +10,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import moldau.base.settings.Secret;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.trials.kit.FreePort;
 import moldau.wire.ScramMechanism;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +53,7 @@ class MirrorCredentialsTest {
         Path directory = Files.createDirectory(home.resolve("credentials"));
         var target = new MirrorSide(nodes.start(home.resolve("target"), "",
                 Map.of("moldau.mirrors.credentials.dir", directory.toString())).bootstrapServers());
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", source.address()))) {
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", source.address()))) {
             admin.users().set("mirror", ScramMechanism.SHA_512, ScramMechanism.ITERATIONS_MIN, new Secret(PASSWORD));
         }
         source.moldau("topic", "create", "orders", "-p", "1").orFail();
@@ -65,11 +67,11 @@ class MirrorCredentialsTest {
         }
         assertTrue(create(target, source.address(), "source").contains("created mirror"));
         target.awaitStatus("do not include " + source.address());
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", target.address()))) {
-            var change = List.of(new Admin.ConfigOp(
-                    "moldau.mirror.old.client.ssl.endpoint.identification.algorithm", Admin.ConfigOp.SET, "none"));
-            assertTrue(assertThrows(Refused.class, () -> admin.alterConfigs(Admin.BROKER, "", change)).getMessage()
-                    .contains("belongs in that file"));
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", target.address()))) {
+            var change = List.of(new ConfigOp(
+                    "moldau.mirror.old.client.ssl.endpoint.identification.algorithm", ConfigOp.SET, "none"));
+            assertTrue(assertThrows(Refused.class, () -> admin.configs().alter(AdminConfigs.BROKER, "", change))
+                    .getMessage().contains("belongs in that file"));
         }
         target.moldau("mirror", "alter", "old", "--from", address).orFail();
         Files.copy(outside, file, StandardCopyOption.REPLACE_EXISTING);

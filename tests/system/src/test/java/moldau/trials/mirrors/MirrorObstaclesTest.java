@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.server.Server;
 import moldau.wire.mirror.MirrorDefinition;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -63,9 +65,10 @@ class MirrorObstaclesTest {
 
         source.moldau("topic", "create", "orders", "-p", "1").orFail();
         source.write("orders", 3, "x");
-        try (Admin there = Admin.open(old.clientSettings()); Admin here = Admin.open(copy.clientSettings())) {
-            there.groups().commit("billing", Map.of(ORDERS, 2L));
-            MirrorSide.await(() -> "the offset", () -> here.groups().committed("billing").values().stream()
+        try (ClusterAdmin there = ClusterAdmin.open(old.clientSettings()); ClusterAdmin here =
+                ClusterAdmin.open(copy.clientSettings())) {
+            there.groupOffsets().commit("billing", Map.of(ORDERS, 2L));
+            MirrorSide.await(() -> "the offset", () -> here.groupOffsets().committed("billing").values().stream()
                     .anyMatch(each -> each.offset() == 2));
         }
 
@@ -100,9 +103,9 @@ class MirrorObstaclesTest {
         target.moldau("mirror", "create", "dr", "--from", source.address()).orFail();
         target.awaitStatus("orders-0 copying 0 3");
 
-        try (Admin here = Admin.open(copy.clientSettings())) {
+        try (ClusterAdmin here = ClusterAdmin.open(copy.clientSettings())) {
             String key = MirrorDefinition.key("dr", MirrorDefinition.CLIENT + "security.protocol");
-            here.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, "SASL_PLAINTEXT")));
+            here.configs().alter(AdminConfigs.BROKER, "", List.of(new ConfigOp(key, ConfigOp.SET, "SASL_PLAINTEXT")));
         }
         target.awaitStatus("orders-0 waiting");
 

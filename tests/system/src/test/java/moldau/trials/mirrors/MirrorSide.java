@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.CreateAclsResponse;
 import org.apache.kafka.clients.admin.Admin;
@@ -108,7 +109,7 @@ record MirrorSide(String address, Map<String, String> security) {
     }
 
     void grant(CreateAclsRequest.Creation... acls) {
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", address))) {
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", address))) {
             admin.links().askAny(new CreateAclsRequest(List.of(acls)), CreateAclsResponse.class);
         }
     }

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.StreamSupport;
-import moldau.client.Admin;
-import moldau.client.ShareGroups.Standing;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.AdminShareOffsets.Standing;
+import moldau.client.engine.admin.ClusterAdmin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -44,8 +45,8 @@ class MirroredQueuesTest {
         east = new MirrorSide(nodes.start(home.resolve("east"), "", Map.of()).bootstrapServers());
         west.moldau("topic", "create", "jobs", "-p", "1").orFail();
         west.write("jobs", 1, "waiting");
-        try (Admin admin = open(west)) {
-            assertEquals(Map.of(), admin.groups().shares().alterOffsets(GROUP, Map.of(FIRST, 0L)));
+        try (ClusterAdmin admin = open(west)) {
+            assertEquals(Map.of(), admin.shareOffsets().alter(GROUP, Map.of(FIRST, 0L)));
         }
     }
 
@@ -85,8 +86,9 @@ class MirroredQueuesTest {
 
         var after = new AtomicReference<Standing>();
         await(() -> "the lag", () -> after.updateAndGet(_ -> standing(west, FIRST)).lag() >= 0);
-        try (Admin admin = open(west)) {
-            assertEquals(admin.offsets(List.of(FIRST), Admin.LATEST).get(FIRST), after.get().lag(), "none is finished");
+        try (ClusterAdmin admin = open(west)) {
+            assertEquals(admin.offsets().at(List.of(FIRST), AdminOffsets.LATEST).get(FIRST), after.get().lag(),
+                    "none is finished");
         }
     }
 
@@ -108,12 +110,12 @@ class MirroredQueuesTest {
     }
 
     private static Standing standing(MirrorSide side, TopicPartition partition) {
-        try (Admin admin = open(side)) {
-            return admin.groups().shares().offsets(GROUP, List.of(partition)).get(partition);
+        try (ClusterAdmin admin = open(side)) {
+            return admin.shareOffsets().offsets(GROUP, List.of(partition)).get(partition);
         }
     }
 
-    private static Admin open(MirrorSide side) {
-        return Admin.open(Map.of("bootstrap.servers", side.address()));
+    private static ClusterAdmin open(MirrorSide side) {
+        return ClusterAdmin.open(Map.of("bootstrap.servers", side.address()));
     }
 }

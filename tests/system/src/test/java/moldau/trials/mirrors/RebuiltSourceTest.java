@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.MirrorStatus;
 import moldau.trials.kit.FreePort;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +81,7 @@ class RebuiltSourceTest {
             assertTrue(acls.contains("press") && acls.contains("billing"), acls);
             assertEquals(2, target.records("orders").size());
             target.moldau("mirror", "delete", "dr", "--with-topics", "--yes").orFail();
-            try (Admin admin = Admin.open(Map.of("bootstrap.servers", target.address()))) {
+            try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", target.address()))) {
                 assertEquals(Map.of(), MirrorStatus.settings(admin));
             }
         }

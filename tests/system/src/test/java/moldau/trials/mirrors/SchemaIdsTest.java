@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
@@ -57,8 +58,8 @@ class SchemaIdsTest {
     @Test
     void noIdIsGivenOutWhileAnotherRegistryRunsOnTheTopic() {
         Server node = start("node");
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", node.bootstrapServers()))) {
-            admin.createTopic(new Admin.NewTopic("_schemas", 1, (short) 1, Map.of("cleanup.policy", "compact")), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrapServers()))) {
+            admin.topics().create(new TopicSpec("_schemas", 1, (short) 1, Map.of("cleanup.policy", "compact")), false);
             assertEquals(1, MirrorNodes.register(node, "string"));
             String member = joinAsRegistry(admin);
 
@@ -74,14 +75,14 @@ class SchemaIdsTest {
     @Test
     void aRegistryThatHasAnotherTopicIsNoObstacle() {
         Server node = start("node");
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", node.bootstrapServers()))) {
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrapServers()))) {
             joinAsRegistry(admin);
 
             assertEquals(1, MirrorNodes.register(node, "string"));
         }
     }
 
-    private static String joinAsRegistry(Admin admin) {
+    private static String joinAsRegistry(ClusterAdmin admin) {
         var request = JoinGroupRequest.DEFAULT.withGroupId("schema-registry").withProtocolType("sr")
                 .withSessionTimeoutMs(300_000).withRebalanceTimeoutMs(300_000)
                 .withProtocols(List.of(new JoinGroupRequest.Protocol("v0", new byte[0])));
@@ -89,7 +90,8 @@ class SchemaIdsTest {
         JoinGroupResponse joined;
         do {
             joined = (JoinGroupResponse) links.await(
-                    links.ask(links.coordinator(request.groupId()), request, (short) 3));
+                    links.ask(links.broker(new ClusterAdmin(links).groups().coordinator(request.groupId()).id()),
+                    request, (short) 3));
         } while (Errors.retriable(joined.errorCode()) && links.pause());
         assertEquals(Errors.NONE, joined.errorCode());
         return joined.memberId();

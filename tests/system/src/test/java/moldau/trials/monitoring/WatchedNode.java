@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.server.Server;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeLoops;
@@ -31,14 +32,14 @@ final class WatchedNode implements AutoCloseable {
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + FreePort.next(),
                 "moldau.http.listeners", "http://127.0.0.1:0", "moldau.loops", "" + NodeLoops.COUNT));
         var connection = Map.of("bootstrap.servers", server.bootstrapServers());
-        try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection)) {
-            admin.createTopic(new Admin.NewTopic("clicks", 1, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(connection); Producer producer = Producer.open(connection)) {
+            admin.topics().create(new TopicSpec("clicks", 1, (short) 1, Map.of()), false);
             for (int i = 0; i < 10; i++) {
                 producer.send(new Event("clicks", 0, System.currentTimeMillis() - 3_600_000, null, new byte[9],
                         List.of()));
             }
             producer.flush();
-            admin.groups().commit("readers", Map.of(new TopicPartition("clicks", 0), 4L));
+            admin.groupOffsets().commit("readers", Map.of(new TopicPartition("clicks", 0), 4L));
         }
         member = Consumer.open(Map.of("bootstrap.servers", server.bootstrapServers(), "group.id", "readers",
                 "enable.auto.commit", "false"));

@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.NodeMemory;
@@ -111,8 +112,8 @@ class ConsoleApiTest {
     private static long write(String topic, int count, int bytes) {
         long first = System.currentTimeMillis();
         var settings = Map.of("bootstrap.servers", node.bootstrap());
-        try (var admin = Admin.open(settings); var producer = Producer.open(settings)) {
-            admin.createTopic(new Admin.NewTopic(topic, 3, (short) 1, Map.of()), false);
+        try (var admin = ClusterAdmin.open(settings); var producer = Producer.open(settings)) {
+            admin.topics().create(new TopicSpec(topic, 3, (short) 1, Map.of()), false);
             for (int i = 0; i < count; i++) {
                 int partition = i % 10 == 0 ? 1 : i < 30 ? 2 : 0;
                 producer.send(new Event(topic, partition, first + i, null, "x".repeat(bytes).getBytes(), List.of()));

@@ -9,10 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.wire.batch.Header;
@@ -81,16 +82,16 @@ class ConsoleInBrowserTest {
     }
 
     private static List<String> topics(String brokers) {
-        try (var admin = Admin.open(Map.of("bootstrap.servers", brokers))) {
-            return admin.topics().stream().filter(each -> !each.isInternal()).map(each -> each.name()).toList();
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", brokers))) {
+            return admin.topics().list().stream().filter(each -> !each.isInternal()).map(each -> each.name()).toList();
         }
     }
 
     /// A topic whose record is a page of its own in every part, and a group that has read it.
     private static void fill(String brokers) throws IOException {
         var settings = Map.of("bootstrap.servers", brokers, "group.id", "readers", "auto.offset.reset", "earliest");
-        try (var admin = Admin.open(settings)) {
-            admin.createTopic(new Admin.NewTopic("hostile", 1, (short) 1, Map.of()), false);
+        try (var admin = ClusterAdmin.open(settings)) {
+            admin.topics().create(new TopicSpec("hostile", 1, (short) 1, Map.of()), false);
         }
         try (var producer = Producer.open(Map.of("bootstrap.servers", brokers))) {
             producer.send(new Event("hostile", Event.ANY, Event.NOW, "\"><b onmouseover=alert(2)>".getBytes(),

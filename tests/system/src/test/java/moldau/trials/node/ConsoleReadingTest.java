@@ -27,10 +27,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.NodeMemory;
@@ -74,7 +74,7 @@ class ConsoleReadingTest {
     }
 
     private static void create(String topic, String... values) {
-        cluster.admin().createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+        cluster.admin().topics().create(new TopicSpec(topic, 1, (short) 1, Map.of()), false);
         for (String each : values) write(topic, each);
     }
 
@@ -223,7 +223,7 @@ class ConsoleReadingTest {
 
     @Test
     void pagesListEachRecordOnceWhateverTheOrderOfTimestamps() throws Exception {
-        cluster.admin().createTopic(new Admin.NewTopic("late", 2, (short) 1, Map.of()), false);
+        cluster.admin().topics().create(new TopicSpec("late", 2, (short) 1, Map.of()), false);
         long start = System.currentTimeMillis() - 60_000;
         for (int i = 0; i < 60; i++) {
             // Some records were published again with their first timestamps, and one producer's clock is ahead.
@@ -258,7 +258,7 @@ class ConsoleReadingTest {
     void lagIsShownToWhoMayDescribeATopicButNotReadIt() throws Exception {
         create("secret");
         create("plain", "a");
-        cluster.admin().groups().commit("mixed",
+        cluster.admin().groupOffsets().commit("mixed",
                 Map.of(new TopicPartition("secret", 0), 0L, new TopicPartition("plain", 0), 0L));
         assertEquals(200, post("/rules", "{'rules':[{'principal':'User:*','permission':'allow','operation':'write',"
                 + "'resource':'topic','name':'secret','pattern':'literal'}]}"));
@@ -278,7 +278,7 @@ class ConsoleReadingTest {
     void lagIsShownOfAGroupThatStandsAtACorruptBatch() throws Exception {
         create("damaged", "a");
         try (var _ = broker.refuse(RequestKind.FETCH, "CORRUPT_MESSAGE")) {
-            cluster.admin().groups().commit("stuck", Map.of(new TopicPartition("damaged", 0), 0L));
+            cluster.admin().groupOffsets().commit("stuck", Map.of(new TopicPartition("damaged", 0), 0L));
 
             JsonNode partition = get("/groups/stuck").at("/partitions/0");
             assertEquals("1 -1", partition.get("records") + " " + partition.get("behindMs"));
@@ -310,7 +310,7 @@ class ConsoleReadingTest {
     void aGroupShowsItsOffsetsAndLagAndCanBeDeleted() throws Exception {
         create("counted", "a", "b", "c");
         create("billing-totals-changelog");
-        cluster.admin().groups().commit("billing", Map.of(new TopicPartition("counted", 0), 1L));
+        cluster.admin().groupOffsets().commit("billing", Map.of(new TopicPartition("counted", 0), 1L));
 
         JsonNode partition = get("/groups/billing").at("/partitions/0");
         assertEquals("1 3 2", partition.get("at").asText() + " " + partition.get("end").asText() + " "
@@ -330,7 +330,7 @@ class ConsoleReadingTest {
     void aGroupIsReachedWhateverItsName() throws Exception {
         create("named", "a");
         for (String name : List.of("a/../b", "//x/.", "50% <b>a;b+c?</b>", "x%2Fy", "%2e%2e", "CORP\\reports")) {
-            cluster.admin().groups().commit(name, Map.of(new TopicPartition("named", 0), 1L));
+            cluster.admin().groupOffsets().commit(name, Map.of(new TopicPartition("named", 0), 1L));
             String path = "/groups/" + URLEncoder.encode(name, UTF_8).replace("+", "%20");
 
             assertEquals(name, get(path).get("name").asText());

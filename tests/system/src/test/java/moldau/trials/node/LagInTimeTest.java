@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.http.CallerClients;
 import moldau.status.GroupSurvey;
 import moldau.status.WrittenAt;
@@ -34,8 +36,8 @@ class LagInTimeTest {
 
     private final Moldau broker = Moldau.builder().start();
     private final CallerClients cluster = new CallerClients(broker.bootstrapServers());
-    private final Admin admin = cluster.admin();
-    private final int brokerId = admin.describeCluster().brokers().getFirst().brokerId();
+    private final ClusterAdmin admin = cluster.admin();
+    private final int brokerId = admin.nodes().describe().brokers().getFirst().brokerId();
     private final GroupSurvey survey = new GroupSurvey(cluster::recordTimes);
 
     @AfterEach
@@ -54,12 +56,12 @@ class LagInTimeTest {
             producer.send(Event.of("paid", null, new byte[1])).join();
             producer.commitTransaction();
         }
-        ConsoleOfTwo.await(2L, () -> admin.offsets(List.of(paid), Admin.LATEST).get(paid));
+        ConsoleOfTwo.await(2L, () -> admin.offsets().at(List.of(paid), AdminOffsets.LATEST).get(paid));
 
         // Many clients commit the offset behind their last record, which is that of the marker.
-        admin.groups().commit("billing", Map.of(paid, 1L, orders, 0L));
+        admin.groupOffsets().commit("billing", Map.of(paid, 1L, orders, 0L));
         lookUntil(_ -> fare("billing").behindMs() >= HOUR_MS);
-        admin.groups().commit("billing", Map.of(orders, 1L));
+        admin.groupOffsets().commit("billing", Map.of(orders, 1L));
         lookUntil(_ -> fare("billing").behindMs() == 0);
 
         write(paid.topic(), 1, 1);
@@ -69,7 +71,7 @@ class LagInTimeTest {
     @Test
     void anOpenTransactionIsLagUntilItAborts() {
         TopicPartition paid = createWithOldRecords("paid", 1, 0).getFirst();
-        admin.groups().commit("billing", Map.of(paid, 0L));
+        admin.groupOffsets().commit("billing", Map.of(paid, 0L));
         try (Producer producer = Producer.open(
                 Map.of("bootstrap.servers", broker.bootstrapServers(), "transactional.id", "payer"))) {
             producer.initTransactions();
@@ -86,8 +88,8 @@ class LagInTimeTest {
     @Test
     void aGroupIsNotBehindDeletedRecordsButIsBehindTheNextOne() {
         TopicPartition emptied = createWithOldRecords("emptied", 1, 2).getFirst();
-        admin.groups().commit("forgotten", Map.of(emptied, 0L));
-        admin.deleteRecords(Map.of(emptied, 2L));
+        admin.groupOffsets().commit("forgotten", Map.of(emptied, 0L));
+        admin.offsets().deleteRecords(Map.of(emptied, 2L)).await().all();
 
         lookUntil(_ -> fare("forgotten").behindMs() == 0);
         write(emptied.topic(), 1, 1);
@@ -104,7 +106,7 @@ class LagInTimeTest {
         });
 
         var times = new WrittenAt(cluster::recordTimes);
-        Map<TopicPartition, Long> ends = admin.offsets(wide, Admin.LATEST);
+        Map<TopicPartition, Long> ends = admin.offsets().at(wide, AdminOffsets.LATEST);
         lookUntil(look -> {
             var offsets = new TreeSet<>(List.of(look % 2L, 2L));
             times.learn(wide.stream().collect(Collectors.toMap(each -> each, _ -> offsets)), ends);
@@ -113,9 +115,9 @@ class LagInTimeTest {
     }
 
     private List<TopicPartition> createWithOldRecords(String topic, int partitions, int recordsEach) {
-        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec(topic, partitions, (short) 1, Map.of()), false);
         write(topic, partitions, recordsEach);
-        return admin.partitions(topic);
+        return admin.topics().partitions(topic);
     }
 
     private void write(String topic, int partitions, int recordsEach) {
@@ -129,7 +131,7 @@ class LagInTimeTest {
     }
 
     private void commit(String group, List<TopicPartition> partitions, long offset) {
-        admin.groups().commit(group, partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)));
+        admin.groupOffsets().commit(group, partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)));
     }
 
     private GroupSurvey.GroupStats fare(String group) {

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.TestNode;
 import moldau.wire.Errors;
 import moldau.wire.message.ListOffsetsRequest;
@@ -23,12 +25,12 @@ class LeaderEpochFencingTest {
 
     @Test
     void aLeaderServesOnlyItsOwnEpochAndRequestsWithoutOne(@TempDir Path home) {
-        try (var node = TestNode.alone(home, Map.of()); Admin admin = admin(node)) {
-            admin.createTopic(new Admin.NewTopic(ORDERS.topic(), 1, (short) 1, Map.of()), false);
+        try (var node = TestNode.alone(home, Map.of()); ClusterAdmin admin = admin(node)) {
+            admin.topics().create(new TopicSpec(ORDERS.topic(), 1, (short) 1, Map.of()), false);
         }
 
-        try (var node = TestNode.alone(home, Map.of()); Admin admin = admin(node)) {
-            int epoch = admin.offsets(Map.of(ORDERS, Admin.LATEST)).get(ORDERS).leaderEpoch();
+        try (var node = TestNode.alone(home, Map.of()); ClusterAdmin admin = admin(node)) {
+            int epoch = admin.offsets().at(Map.of(ORDERS, AdminOffsets.LATEST)).get(ORDERS).leaderEpoch();
 
             assertTrue(epoch > 0, "a restart raises the epoch");
             assertEquals(Errors.FENCED_LEADER_EPOCH, errorFor(admin, epoch - 1));
@@ -38,12 +40,12 @@ class LeaderEpochFencingTest {
         }
     }
 
-    private static Admin admin(TestNode of) {
-        return Admin.open(Map.of("bootstrap.servers", of.bootstrap()));
+    private static ClusterAdmin admin(TestNode of) {
+        return ClusterAdmin.open(Map.of("bootstrap.servers", of.bootstrap()));
     }
 
-    private static short errorFor(Admin admin, int epoch) {
-        var partition = new ListOffsetsRequest.Partition(ORDERS.partition(), epoch, Admin.LATEST);
+    private static short errorFor(ClusterAdmin admin, int epoch) {
+        var partition = new ListOffsetsRequest.Partition(ORDERS.partition(), epoch, AdminOffsets.LATEST);
         var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1)
                 .withTopics(List.of(new ListOffsetsRequest.Topic(ORDERS.topic(), List.of(partition))));
         return admin.links().askAny(request, ListOffsetsResponse.class).topics().getFirst().partitions().getFirst()

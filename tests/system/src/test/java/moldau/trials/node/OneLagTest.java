@@ -8,13 +8,15 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.StringDeserializer;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.consumer.KafkaShareConsumer;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.http.CallerClients;
 import moldau.status.ClusterOverview;
 import moldau.status.GroupPosition;
@@ -40,7 +42,7 @@ class OneLagTest {
 
     private final MoldauCluster nodes = Moldau.builder().topic("jobs", PARTITIONS).startCluster(3);
     private final CallerClients cluster = new CallerClients(nodes.bootstrapServers());
-    private final Admin admin = cluster.admin();
+    private final ClusterAdmin admin = cluster.admin();
 
     @AfterEach
     void stop() {
@@ -50,10 +52,10 @@ class OneLagTest {
 
     @Test
     void jobsThatAreFinishedOrNotDueAreNoLag() throws Exception {
-        admin.alterConfigs(Admin.GROUP, "g", Map.of("share.auto.offset.reset", "earliest",
+        admin.configs().alter(AdminConfigs.GROUP, "g", Map.of("share.auto.offset.reset", "earliest",
                         "moldau.share.not.before.header", "at", "moldau.share.order.by.key", "true",
                         "moldau.share.retry.backoff.ms", "3600000", "moldau.share.retry.backoff.max.ms", "3600000")
-                .entrySet().stream().map(it -> new Admin.ConfigOp(it.getKey(), Admin.ConfigOp.SET, it.getValue()))
+                .entrySet().stream().map(it -> new ConfigOp(it.getKey(), ConfigOp.SET, it.getValue()))
                 .toList());
         write("reminder", Header.of("at", Instant.now().plus(Duration.ofDays(1)).toString()));
         for (String key : List.of("reminder", "fails", "works")) write(key);
@@ -81,8 +83,8 @@ class OneLagTest {
     void anAssignedPartitionWithoutACommitCountsFromWhereItsMemberBegan() throws Exception {
         write("a");
         write("b");
-        admin.groups().commit("g", Map.of(new TopicPartition("jobs", 0), 2L));
-        admin.deleteRecords(Map.of(new TopicPartition("jobs", 1), 1L));
+        admin.groupOffsets().commit("g", Map.of(new TopicPartition("jobs", 0), 2L));
+        admin.offsets().deleteRecords(Map.of(new TopicPartition("jobs", 1), 1L)).await().all();
         for (String protocol : List.of("classic", "consumer")) {
             for (var reset : Map.of("earliest", 3, "latest", 0).entrySet()) {
                 try (Consumer consumer = Consumer.open(Map.of("bootstrap.servers", nodes.bootstrapServers(),
@@ -108,14 +110,14 @@ class OneLagTest {
                 .withSubscribedTopicNames(List.of("jobs"));
         var links = admin.links();
         ConsoleOfTwo.await(PARTITIONS, () -> {
-            links.await(links.ask(links.broker(admin.groups().coordinator("g").nodeId()), join));
+            links.await(links.ask(links.broker(admin.groups().coordinator("g").id()), join));
             return GroupPosition.ofQueue(admin, "g").partitions().size();
         });
         var position = GroupPosition.ofQueue(admin, "g");
         assertEquals(Map.of(), position.offsets());
         for (var each : Map.of("earliest", PARTITIONS + 1, "by_duration:PT1H", 1, "latest", 0).entrySet()) {
-            admin.alterConfigs(Admin.GROUP, "g",
-                    List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, each.getKey())));
+            admin.configs().alter(AdminConfigs.GROUP, "g",
+                    List.of(new ConfigOp("share.auto.offset.reset", ConfigOp.SET, each.getKey())));
             awaitLag(each.getValue(), position);
         }
     }
@@ -130,7 +132,7 @@ class OneLagTest {
 
     private void awaitLag(long records, GroupPosition position) throws Exception {
         List<Integer> brokers =
-                admin.describeCluster().brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
+                admin.nodes().describe().brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
         ConsoleOfTwo.await(Collections.nCopies(3, records), () -> List.of(
                 LagTotal.of(LagCount.of(admin, position)).knownRecords(),
                 new ClusterOverview(() -> admin, cluster::recordTimes).next().groups().getFirst().records(),

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -24,6 +23,8 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.net.Links;
 import moldau.trials.kit.NodeProcess;
 import moldau.wire.batch.Header;
@@ -49,13 +50,13 @@ class OurClientsTest {
 
     private NodeProcess node;
     private Links links;
-    private Admin admin;
+    private ClusterAdmin admin;
 
     @BeforeEach
     void start() {
         node = NodeProcess.in(home).start();
         links = new Links(List.of(new Endpoint("127.0.0.1", node.port())), "trials", 30_000);
-        admin = new Admin(links);
+        admin = new ClusterAdmin(links);
     }
 
     @AfterEach
@@ -157,7 +158,7 @@ class OurClientsTest {
         }
 
         assertEquals(IntStream.range(0, 40).boxed().toList(), List.copyOf(seen));
-        for (var each : admin.groups().committed("both").values()) assertEquals(10, each.offset());
+        for (var each : admin.groupOffsets().committed("both").values()) assertEquals(10, each.offset());
         try (var apaches = apacheConsumer(group)) {
             var shared = IntStream.range(0, 4)
                     .mapToObj(each -> new org.apache.kafka.common.TopicPartition("shared", each))
@@ -192,7 +193,7 @@ class OurClientsTest {
         create("once", 1);
 
         Refused again = assertThrows(Refused.class, () -> create("once", 1));
-        Refused unknown = assertThrows(Refused.class, () -> admin.deleteTopic("never"));
+        Refused unknown = assertThrows(Refused.class, () -> admin.topics().delete("never"));
 
         assertEquals("TOPIC_ALREADY_EXISTS", again.codeName());
         assertEquals("topic once: Topic 'once' already exists.", again.getMessage());
@@ -208,7 +209,7 @@ class OurClientsTest {
     }
 
     private void create(String topic, int partitions) {
-        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec(topic, partitions, (short) 1, Map.of()), false);
     }
 
     private List<Received> read(String topic, int count) {

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
@@ -87,7 +87,7 @@ class RandomLagTest {
     void theLagIsRightOrUnknown() {
         try (MoldauCluster nodes = Moldau.builder().setting("group.initial.rebalance.delay.ms", 0)
                         .topic("orders", PARTITIONS).startCluster(3);
-                Admin admin = Admin.open(Map.of("bootstrap.servers", nodes.bootstrapServers()));
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", nodes.bootstrapServers()));
                 Producer producer = Producer.open(Map.of("bootstrap.servers", nodes.bootstrapServers()))) {
             try {
                 for (int i = 0; i < PARTITIONS; i++) write(producer, i);
@@ -120,16 +120,16 @@ class RandomLagTest {
         }
     }
 
-    private void restart(Moldau node, Admin admin) {
+    private void restart(Moldau node, ClusterAdmin admin) {
         if (random.nextBoolean()) node.kill();
         else node.stop();
         node.restart();
         assertTrue(Wait.inRealTime().upTo(120_000).until(() -> List.of("orders", "__consumer_offsets").stream()
-                .allMatch(topic -> admin.topic(topic).partitions().stream()
+                .allMatch(topic -> admin.topics().find(topic).partitions().stream()
                         .allMatch(each -> each.isrNodes().size() == each.replicaNodes().size()))));
     }
 
-    private void compare(Admin admin, Reader reader, int step) {
+    private void compare(ClusterAdmin admin, Reader reader, int step) {
         var lags = new HashMap<TopicPartition, Long>();
         for (PartitionLag each : LagCount.of(admin, GroupPosition.of(admin, admin.groups().describe(reader.group)))) {
             lags.put(each.partition(), each.records());

@@ -7,8 +7,9 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.common.serialization.StringSerializer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.kit.FreePort;
@@ -31,11 +32,11 @@ class RecordsInBrowserTest {
         String address = "http://127.0.0.1:" + FreePort.next();
         HttpServer committer = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         try (NodeProcess node = NodeProcess.in(home).start("moldau.http.listeners=" + address);
-                var admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+                var admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
                 var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.bootstrap(),
                         "transactional.id", "shop", "transaction.timeout.ms", 600_000),
                         new StringSerializer(), new StringSerializer())) {
-            admin.createTopic(new Admin.NewTopic(TOPIC, 1, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec(TOPIC, 1, (short) 1, Map.of()), false);
             producer.initTransactions();
             begin(producer, "DE", "120.5");
             producer.commitTransaction();
@@ -64,10 +65,10 @@ class RecordsInBrowserTest {
         int partitions = 900;
         String address = "http://127.0.0.1:" + FreePort.next();
         try (NodeProcess node = NodeProcess.in(home).start("moldau.http.listeners=" + address);
-                var admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+                var admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
                 var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.bootstrap()),
                         new StringSerializer(), new StringSerializer())) {
-            admin.createTopic(new Admin.NewTopic(TOPIC, partitions, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec(TOPIC, partitions, (short) 1, Map.of()), false);
             for (int i = 0; i < partitions; i++) producer.send(new ProducerRecord<>(TOPIC, i, null, "order " + i));
             producer.flush();
 

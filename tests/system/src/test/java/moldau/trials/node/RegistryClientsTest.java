@@ -13,8 +13,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import moldau.client.Admin;
 import moldau.client.Received;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.rest.RegistryClient;
@@ -63,8 +64,8 @@ class RegistryClientsTest {
     }
 
     private static void createStrict(String topic) {
-        try (Admin admin = Admin.open(server.clientSettings())) {
-            admin.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of("moldau.schema.required", "value")),
+        try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings())) {
+            admin.topics().create(new TopicSpec(topic, 1, (short) 1, Map.of("moldau.schema.required", "value")),
                     false);
         }
     }

@@ -8,10 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import org.junit.jupiter.api.Tag;
@@ -45,17 +46,17 @@ class TabsInBrowserTest {
     }
 
     private static void fill(Map<String, String> connection) {
-        try (var admin = Admin.open(connection); var producer = Producer.open(connection)) {
+        try (var admin = ClusterAdmin.open(connection); var producer = Producer.open(connection)) {
             for (int i = 0; i < TOPICS; i++) {
-                admin.createTopic(new Admin.NewTopic("t" + i, 1, (short) 1, Map.of()), false);
+                admin.topics().create(new TopicSpec("t" + i, 1, (short) 1, Map.of()), false);
                 producer.send(Event.of("t" + i, null, ("first of t" + i).getBytes(UTF_8))).join();
             }
-            admin.createTopic(new Admin.NewTopic("long", 1, (short) 1, Map.of()), false);
-            admin.createTopic(new Admin.NewTopic("odd", 1, (short) 1,
+            admin.topics().create(new TopicSpec("long", 1, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec("odd", 1, (short) 1,
                     Map.of("message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE))), false);
             producer.send(new Event("odd", 0, NANOSECONDS, ByteBuffer.allocate(8).putLong(4711).array(),
                     "{\"order\":{\"items\":[{\"sizes\":[[\"green-tea\"]]}]}}".getBytes(UTF_8), List.of())).join();
-            admin.groups().commit("billing", Map.of(new TopicPartition("odd", 0), 0L));
+            admin.groupOffsets().commit("billing", Map.of(new TopicPartition("odd", 0), 0L));
         }
     }
 }

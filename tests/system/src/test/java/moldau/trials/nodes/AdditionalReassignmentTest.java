@@ -19,9 +19,10 @@ import moldau.balance.ThrottleSettings;
 import moldau.cli.Main;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
-import moldau.client.Admin.ConfigOp;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.trials.kit.FreePort;
@@ -57,7 +58,7 @@ class AdditionalReassignmentTest {
         try (var _ = TestNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, port); var second = broker(2, port); var third = broker(3, port);
                 var apache = AdminClient.create(Map.of("bootstrap.servers", first.bootstrap()));
-                var admin = Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
+                var admin = ClusterAdmin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
             List<TestNode> running = List.of(first, second);
             apache.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(1), 1, List.of(1), 2, List.of(1)))))
                     .all().get();
@@ -65,9 +66,10 @@ class AdditionalReassignmentTest {
             third.stop();
             await(() -> running.stream().allMatch(each -> each.vitals().image().isActive(2)
                     && each.vitals().image().broker(3) instanceof BrokerImage it && it.fenced()));
-            admin.alterConfigs(Admin.TOPIC, "t", List.of(new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, "0:1,2:1"),
+            admin.configs().alter(AdminConfigs.TOPIC, "t",
+                    List.of(new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, "0:1,2:1"),
                     new ConfigOp(FOLLOWER_REPLICAS, ConfigOp.SET, "0:3,2:3")));
-            admin.replicas().move(Map.of(new TopicPartition("t", 0), List.of(3)));
+            admin.replicas().move(Map.of(new TopicPartition("t", 0), List.of(3)), true);
             await(() -> running.stream().allMatch(each -> throttled(each, FOLLOWER_REPLICAS).contains("0:3")));
             Path plan = Files.writeString(dir.resolve("plan.json"), """
                     {"version": 1, "partitions": [{"topic": "t", "partition": 1, "replicas": [2]}]}""");

@@ -21,10 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.analytics.demo.AnalyticsDemo;
 import moldau.analytics.demo.Nodes;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.JavaCommand;
 import moldau.trials.kit.TestNode;
@@ -81,13 +82,13 @@ class AnalyticsDemoTest {
     void thePageViewsOfAnEarlierReleaseAreCountedAgainAndItsRoutesWork() throws Exception {
         try (var node = TestNode.alone(dir, Map.of()); var http = HttpClient.newHttpClient()) {
             Map<String, String> connection = Map.of("bootstrap.servers", node.bootstrap());
-            try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection)) {
+            try (ClusterAdmin admin = ClusterAdmin.open(connection); Producer producer = Producer.open(connection)) {
                 for (String topic : List.of("pageviews", "site-analytics-kinds-changelog")) {
-                    admin.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+                    admin.topics().create(new TopicSpec(topic, 1, (short) 1, Map.of()), false);
                 }
                 String view = "{\"page\":\"/old\",\"device\":\"Phone\",\"step\":\"Paid\",\"cents\":5}";
                 producer.send(Event.of("pageviews", "ann".getBytes(), view.getBytes())).join();
-                admin.groups().commit("site-analytics", Map.of(new TopicPartition("pageviews", 0), 1L));
+                admin.groupOffsets().commit("site-analytics", Map.of(new TopicPartition("pageviews", 0), 1L));
             }
             var options = new AnalyticsDemo.Options(connection, 0, dir.resolve("state"), "test", Nodes.NONE);
             try (var demo = AnalyticsDemo.start(options); var page = new Page(demo.address())) {

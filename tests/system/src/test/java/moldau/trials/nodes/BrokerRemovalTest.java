@@ -25,7 +25,7 @@ import moldau.broker.config.BalanceSettings;
 import moldau.cli.Main;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.TopicTrash;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.KeptTopics;
 import moldau.trials.kit.FreePort;
@@ -155,15 +155,15 @@ class BrokerRemovalTest {
             }
             admin.deleteTopics(List.of("only", "both")).all().get();
             await(() -> admin.listTopics().names().get().equals(Set.of("t")));
-            try (var own = moldau.client.Admin.open(Map.of("bootstrap.servers", at))) {
-                await(() -> own.replicas().logDirs(1).stream().anyMatch(each -> each.keptBytes() > 5_000));
+            try (var own = ClusterAdmin.open(Map.of("bootstrap.servers", at))) {
+                await(() -> own.logDirs().describe(1).stream().anyMatch(each -> each.keptBytes() > 5_000));
             }
 
             assertTrue(moldau(Exit.FAILED, at, "broker", "remove", "2", "--yes").contains("deleted topic only,"));
             moldau(Exit.OK, at, "topic", "delete", "only", "--purge", "--yes");
             // The broker learns of the purge a moment after the controller has answered.
-            try (var own = moldau.client.Admin.open(Map.of("bootstrap.servers", at))) {
-                await(() -> new TopicTrash(own).list().stream().noneMatch(each -> each.name().equals("only")));
+            try (var own = ClusterAdmin.open(Map.of("bootstrap.servers", at))) {
+                await(() -> own.trash().list().stream().noneMatch(each -> each.name().equals("only")));
             }
 
             // The removal fails after it has begun, because a topic that cannot leave appears during the question.
@@ -212,7 +212,7 @@ class BrokerRemovalTest {
         try (var _ = TestNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, "a", port); var second = broker(2, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()));
-                var own = moldau.client.Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
+                var own = ClusterAdmin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
             await(() -> first.vitals().image().isActive(2));
             var warnings = new ArrayList<String>();
             Runnable callOff = new CommandedMoves(own, warnings::add).beginRemoval(2);

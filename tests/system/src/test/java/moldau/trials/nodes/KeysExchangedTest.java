@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Spec;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
@@ -64,8 +64,8 @@ class KeysExchangedTest {
     }
 
     private static void ask(TestNode node, Authority trusted) {
-        try (Admin admin = Admin.open(client(node, trusted))) {
-            admin.topics();
+        try (ClusterAdmin admin = ClusterAdmin.open(client(node, trusted))) {
+            admin.topics().list();
         }
     }
 

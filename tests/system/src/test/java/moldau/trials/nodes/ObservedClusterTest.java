@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.trials.kit.NodeProcess.Make;
@@ -49,7 +52,7 @@ class ObservedClusterTest {
     private static final int[] PAGES = {FreePort.next(), FreePort.next(), FreePort.next()};
     private static ThreeVoters nodes;
     private static StagedConsumers consumers;
-    private static Admin admin;
+    private static ClusterAdmin admin;
     private static String brokers;
 
     @BeforeAll
@@ -61,9 +64,9 @@ class ObservedClusterTest {
                     .with("allow.everyone.if.no.acl.found", "true");
         }
         brokers = nodes.start().node(1).bootstrap();
-        admin = Admin.open(Map.of("bootstrap.servers", brokers));
-        admin.createTopic(new Admin.NewTopic("orders", 1, (short) 3, Map.of()), false);
-        admin.createTopic(new Admin.NewTopic("spread", 3, (short) 1, Map.of()), false);
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", brokers));
+        admin.topics().create(new TopicSpec("orders", 1, (short) 3, Map.of()), false);
+        admin.topics().create(new TopicSpec("spread", 3, (short) 1, Map.of()), false);
         write("orders", 1, ODD, "1");
         write("orders", 1, "careful", "all");
         write("spread", 3, "careful", "all");
@@ -150,8 +153,9 @@ class ObservedClusterTest {
     @Test
     @Order(3)
     void aPausedBrokerHidesOnlyItsOwnPartitionAndOnlyWhileItIsPaused() throws Exception {
-        admin.groups().commit("idle", admin.partitions("spread").stream().collect(Collectors.toMap(at -> at, _ -> 5L)));
-        int coordinator = admin.groups().coordinator("idle").nodeId();
+        admin.groupOffsets().commit("idle",
+                admin.topics().partitions("spread").stream().collect(Collectors.toMap(at -> at, _ -> 5L)));
+        int coordinator = admin.groups().coordinator("idle").id();
         NodeProcess other = nodes.node(coordinator == 3 ? 2 : 3);
         String sum = "kafka_consumergroup_lag_sum\\{consumergroup=\"idle\",topic=\"spread\"} ";
         await(() -> get(coordinator, "/metrics"), sum + "45\n");
@@ -175,9 +179,9 @@ class ObservedClusterTest {
     @Order(4)
     void oneSettingTurnsTheObserverOff() throws Exception {
         String key = "moldau.observer.enable";
-        admin.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, "false")));
+        admin.configs().alter(AdminConfigs.BROKER, "", List.of(new ConfigOp(key, ConfigOp.SET, "false")));
         await(() -> run("clients"), "M-2245");
-        admin.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, "true")));
+        admin.configs().alter(AdminConfigs.BROKER, "", List.of(new ConfigOp(key, ConfigOp.SET, "true")));
         await(() -> run("clients"), "orders +reads");
     }
 

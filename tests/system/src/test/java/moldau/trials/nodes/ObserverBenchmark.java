@@ -17,10 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import moldau.broker.metadata.Format;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.trials.kit.NodeProcess.Make;
@@ -79,16 +82,17 @@ class ObserverBenchmark {
     }
 
     private static void commit(Map<String, String> connection) {
-        try (Admin admin = Admin.open(connection); Producer producer = Producer.open(connection)) {
-            admin.createTopic(new Admin.NewTopic("orders", PARTITIONS, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(connection); Producer producer = Producer.open(connection)) {
+            admin.topics().create(new TopicSpec("orders", PARTITIONS, (short) 1, Map.of()), false);
             for (int i = 0; i < 10 * PARTITIONS; i++) {
                 producer.send(new Event("orders", i % PARTITIONS, Event.NOW, null, new byte[10], List.of()));
             }
             producer.flush();
-            List<TopicPartition> all = admin.partitions("orders");
+            List<TopicPartition> all = admin.topics().partitions("orders");
             for (int i = 0; i < GROUPS; i++) {
                 long offset = i % 10;
-                admin.groups().commit("group-" + i, all.stream().collect(Collectors.toMap(at -> at, _ -> offset)));
+                admin.groupOffsets().commit("group-"
+                        + i, all.stream().collect(Collectors.toMap(at -> at, _ -> offset)));
             }
         }
     }
@@ -119,13 +123,13 @@ class ObserverBenchmark {
     @Test
     void requestsAndClientIds() throws Exception {
         try (NodeProcess node = node().installedIn(HERE).start();
-                Admin admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
-            admin.createTopic(new Admin.NewTopic("t", 1, (short) 1, Map.of()), false);
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
+            admin.topics().create(new TopicSpec("t", 1, (short) 1, Map.of()), false);
             var costs = new TreeMap<Boolean, List<Long>>();
             for (int round = 0; round < 40; round++) {
                 boolean isOn = round % 4 == 0 || round % 4 == 3;
-                admin.alterConfigs(Admin.BROKER, "",
-                        List.of(new Admin.ConfigOp("moldau.observer.enable", Admin.ConfigOp.SET, "" + isOn)));
+                admin.configs().alter(AdminConfigs.BROKER, "",
+                        List.of(new ConfigOp("moldau.observer.enable", ConfigOp.SET, "" + isOn)));
                 long cpuMs = cpuMs(node);
                 exchange(node, REQUESTS, _ -> "steady");
                 if (round >= 8) costs.computeIfAbsent(isOn, _ -> new ArrayList<>()).add(cpuMs(node) - cpuMs);

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Spec;
 import moldau.client.Refused;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.TestNode;
@@ -166,8 +167,8 @@ class RenewalTest {
     private void ask(TestNode node, String password) {
         var settings = new HashMap<String, String>();
         client(node, password).forEach((key, value) -> settings.put(key, value.toString()));
-        try (var admin = moldau.client.Admin.open(settings)) {
-            admin.topics();
+        try (var admin = ClusterAdmin.open(settings)) {
+            admin.topics().list();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.TestNode;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,7 +46,7 @@ class StrayLogsTest {
         try (var _ = TestNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, port); var second = broker(2, port); var third = broker(3, port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()));
-                var own = moldau.client.Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
+                var own = ClusterAdmin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
             admin.createTopics(List.of(on("whole", 1, 2), on("lacking", 1, 2, 3), on("lost", 2), on("deleted", 1, 2)))
                     .all().get();
             try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", first.bootstrap()),
@@ -74,7 +75,7 @@ class StrayLogsTest {
             assertEquals(List.of("deleted", "lacking", "lost"), strays());
 
             third.start();
-            await(() -> !has("lacking-0") && own.replicas().logDirs(2).getFirst().strayLogs() == 2);
+            await(() -> !has("lacking-0") && own.logDirs().describe(2).getFirst().strayLogs() == 2);
             assertEquals(List.of("deleted", "lost"), strays());
         }
     }

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import javax.security.auth.login.AppConfigurationEntry;
 import moldau.client.Refused;
 import moldau.client.common.security.oauthbearer.JwtRetriever;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.TestNode;
 import org.apache.kafka.clients.admin.Admin;
@@ -94,15 +95,15 @@ class TokensTest {
         try (Admin admin = Admin.create(new HashMap<String, Object>(client()))) {
             assertNotNull(admin.describeCluster().clusterId().get());
         }
-        try (var admin = moldau.client.Admin.open(client())) {
-            assertTrue(admin.topics().isEmpty());
+        try (var admin = ClusterAdmin.open(client())) {
+            assertTrue(admin.topics().list().isEmpty());
         }
     }
 
     private void assertOut(String token, String why) throws Exception {
         Files.writeString(home.resolve("token"), token);
-        try (var admin = moldau.client.Admin.open(client())) {
-            var refused = assertThrows(Refused.class, admin::topics);
+        try (var admin = ClusterAdmin.open(client())) {
+            var refused = assertThrows(Refused.class, admin.topics()::list);
             assertTrue(refused.getMessage().contains(why), refused.getMessage());
         }
     }
@@ -154,8 +155,8 @@ class TokensTest {
         Files.writeString(home.resolve("token"), token("RS256", "one", claims("kafka", "https://issuer", 600), issuer));
         var settings = new HashMap<>(client());
         settings.put("sasl.jaas.config", "OAuthBearerLoginModule required extension_cluster=\"one\";");
-        try (var admin = moldau.client.Admin.open(settings)) {
-            assertTrue(admin.topics().isEmpty());
+        try (var admin = ClusterAdmin.open(settings)) {
+            assertTrue(admin.topics().list().isEmpty());
         }
     }
 

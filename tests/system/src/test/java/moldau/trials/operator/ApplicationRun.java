@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.registry.store.SchemaStore;
 import moldau.registry.store.SubjectVersion;
 import moldau.trials.operator.Workplace.Said;
@@ -219,11 +220,11 @@ final class ApplicationRun {
     }
 
     private void wipe(OperatedSite site) {
-        for (MetadataResponse.Topic each : site.admin.topics()) {
+        for (MetadataResponse.Topic each : site.admin.topics().list()) {
             if (!each.isInternal()) at.must(site, "topic", "delete", each.name(), "--yes", "--purge");
         }
-        site.admin.alterConfigs(Admin.GROUP, QueueLoad.GROUP,
-                List.of(new Admin.ConfigOp(QueueLoad.DELAY, Admin.ConfigOp.DELETE, null)));
+        site.admin.configs().alter(AdminConfigs.GROUP, QueueLoad.GROUP,
+                List.of(new ConfigOp(QueueLoad.DELAY, ConfigOp.DELETE, null)));
         pass(500);
     }
 }

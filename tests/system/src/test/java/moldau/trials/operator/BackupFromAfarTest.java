@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.Endpoint;
 import moldau.base.settings.Secret;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
@@ -91,7 +93,8 @@ class BackupFromAfarTest {
         trips.put("restore", trips(east, "restore", LOCATION));
         trips.put("only offsets", trips(east, "restore", LOCATION, "--only", "offsets"));
         for (int i = 0; i < topics; i++) {
-            var start = east.admin.groups().shares().states("queue" + i).get(new TopicPartition("topic" + i, 0));
+            var start = east.admin.shareOffsets().states(List.of("queue" + i)).await().get("queue" + i)
+                    .get(new TopicPartition("topic" + i, 0));
             assertEquals(1, start.startOffset());
             for (OperatedSite each : at.sites) each.admin.groups().delete("queue" + i);
         }
@@ -112,11 +115,11 @@ class BackupFromAfarTest {
         for (int i = 0; i < topics; i++) {
             create(west, "topic" + i);
             assertEquals(Errors.NONE, ProducerLoad.tryOnce(west, "topic" + i));
-            west.admin.groups().commit("group" + i, Map.of(new TopicPartition("topic" + i, 0), 1L));
-            west.admin.alterConfigs(Admin.GROUP, "group" + i,
-                    List.of(new Admin.ConfigOp("consumer.session.timeout.ms", Admin.ConfigOp.SET, "50000")));
+            west.admin.groupOffsets().commit("group" + i, Map.of(new TopicPartition("topic" + i, 0), 1L));
+            west.admin.configs().alter(AdminConfigs.GROUP, "group" + i,
+                    List.of(new ConfigOp("consumer.session.timeout.ms", ConfigOp.SET, "50000")));
             west.admin.users().set("user" + i, ScramMechanism.SHA_256, 4096, new Secret("secret"));
-            west.admin.groups().shares().alterOffsets("queue" + i, Map.of(new TopicPartition("topic" + i, 0), 1L));
+            west.admin.shareOffsets().alter("queue" + i, Map.of(new TopicPartition("topic" + i, 0), 1L));
             everyday.addQuota(west);
         }
         var operator = at.universe.host("operator");
@@ -125,7 +128,7 @@ class BackupFromAfarTest {
     }
 
     private void create(OperatedSite site, String topic) {
-        site.admin.createTopic(new Admin.NewTopic(topic, 2, (short) -1, Map.of()), false);
+        site.admin.topics().create(new TopicSpec(topic, 2, (short) -1, Map.of()), false);
         at.universe.run(100 * Workplace.MILLI);
     }
 }

@@ -20,8 +20,8 @@ import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
 import moldau.base.objectstore.KeyRing;
 import moldau.base.objectstore.StoreFault;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.server.backup.BackupLocation;
 import moldau.trials.operator.Workplace.Said;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,7 +181,7 @@ class BadDayTest {
 
         Said said = at.must(west, "restore", LOCATION, "--topics", "orders", "--as", "then", "--until", "" + untilMs);
 
-        TopicModel restored = SiteReader.topic(west.admin, west.admin.topic("then"));
+        TopicModel restored = SiteReader.topic(west.admin, west.admin.topics().find("then"));
         for (int i = 0; i < 3; i++) {
             assertEquals(west.model.topics.get("orders").partitions.get(i).records, restored.partitions.get(i).records);
         }
@@ -198,8 +198,8 @@ class BadDayTest {
         east.model.topics.put("orders", west.model.topics.get("orders").copy());
         long common = end(west, partition);
         write(west);
-        west.admin.groups().commit("ahead", Map.of(partition, end(west, partition)));
-        west.admin.groups().commit("behind", Map.of(partition, 0L));
+        west.admin.groupOffsets().commit("ahead", Map.of(partition, end(west, partition)));
+        west.admin.groupOffsets().commit("behind", Map.of(partition, 0L));
         while (end(east, partition) <= end(west, partition)) write(east);
         at.must(west, "mirror", "create", "back", "--from", east.at(OperatedSite.OPEN_PORT), "--failback");
         at.universe.run(5_000 * Workplace.MILLI);
@@ -208,13 +208,13 @@ class BadDayTest {
         at.must(west, "mirror", "resume", "back", "--truncate", at.files.toString());
         at.must(west, "mirror", "promote", "back", "--still", "0s");
 
-        assertEquals(common, west.admin.groups().committed("ahead").get(partition).offset());
-        assertEquals(0, west.admin.groups().committed("behind").get(partition).offset());
+        assertEquals(common, west.admin.groupOffsets().committed("ahead").get(partition).offset());
+        assertEquals(0, west.admin.groupOffsets().committed("behind").get(partition).offset());
         assertTrue(planned.out().contains("group ahead in orders-0 to " + common), planned::toString);
     }
 
     private static long end(OperatedSite site, TopicPartition partition) {
-        return site.admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+        return site.admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
     }
 
     @Test
@@ -247,8 +247,8 @@ class BadDayTest {
         var partition = new TopicPartition("orders", 0);
         at.must(east, "topic", "create", "orders", "-p", "3");
         at.universe.run(100 * Workplace.MILLI);
-        west.admin.groups().commit("billing", Map.of(partition, 0L));
-        east.admin.groups().commit("billing", Map.of(partition, 1L));
+        west.admin.groupOffsets().commit("billing", Map.of(partition, 0L));
+        east.admin.groupOffsets().commit("billing", Map.of(partition, 1L));
         at.must(west, "backup", LOCATION, "--keep", "1");
         String own = store.ids().getFirst();
 
@@ -257,21 +257,21 @@ class BadDayTest {
         assertTrue(store.ids().size() == 2 && store.ids().contains(own), store.ids()::toString);
         Said said = at.run(west, List.of("restore", LOCATION, "--only", "offsets"));
         assertTrue(!said.succeeded() && said.err().contains("of this cluster is " + own), said::toString);
-        assertEquals(0, west.admin.groups().committed("billing").get(partition).offset());
+        assertEquals(0, west.admin.groupOffsets().committed("billing").get(partition).offset());
         at.must(west, "restore", LOCATION, "--only", "offsets", "--backup", own);
     }
 
     @Test
     void aRestoredOffsetIsNotBeforeTheStartOfItsPartition() {
         var partition = new TopicPartition("orders", 0);
-        west.admin.groups().commit("billing", Map.of(partition, 0L));
+        west.admin.groupOffsets().commit("billing", Map.of(partition, 0L));
         at.must(west, "backup", LOCATION);
         write(west);
-        west.admin.deleteRecords(Map.of(partition, 1L));
+        west.admin.offsets().deleteRecords(Map.of(partition, 1L)).await().all();
 
         Said said = at.must(west, "restore", LOCATION, "--only", "offsets");
 
-        assertEquals(1, west.admin.groups().committed("billing").get(partition).offset());
+        assertEquals(1, west.admin.groupOffsets().committed("billing").get(partition).offset());
         assertTrue(said.err().contains("gets the partition's start, 1"), said::toString);
     }
 
@@ -308,14 +308,14 @@ class BadDayTest {
     void aTopicThatIsCopiedAgainGetsItsOffsetsAgain() {
         OperatedSite east = at.sites.getLast();
         var partition = new TopicPartition("orders", 0);
-        west.admin.groups().commit("billing", Map.of(partition, 0L));
+        west.admin.groupOffsets().commit("billing", Map.of(partition, 0L));
         at.must(east, "mirror", "create", "again", "--from", west.at(OperatedSite.OPEN_PORT));
         at.universe.run(10_000 * Workplace.MILLI);
 
         at.must(east, "topic", "delete", "orders", "--yes", "--purge");
         at.universe.run(10_000 * Workplace.MILLI);
 
-        assertEquals(Set.of(partition), east.admin.groups().committed("billing").keySet());
+        assertEquals(Set.of(partition), east.admin.groupOffsets().committed("billing").keySet());
     }
 
     @Test

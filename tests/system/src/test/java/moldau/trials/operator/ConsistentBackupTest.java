@@ -72,13 +72,13 @@ class ConsistentBackupTest {
 
     @Test
     void aCommitThatCannotEndLeavesABackupThatSaysSo() {
-        west.admin.createTopic(CreateTopicsRequest.Topic.DEFAULT.withName("offline").withNumPartitions(-1)
+        west.admin.topics().create(CreateTopicsRequest.Topic.DEFAULT.withName("offline").withNumPartitions(-1)
                 .withReplicationFactor((short) -1)
                 .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, List.of(2)))), false);
         west.hosts().getLast().kill();
         at.universe.run(20_000 * Workplace.MILLI);
         Links links = west.admin.links();
-        InitProducerIdResponse stuck = west.admin.transactions().terminate("stuck");
+        InitProducerIdResponse stuck = west.admin.transactions().fence("stuck");
         var join = AddPartitionsToTxnRequest.DEFAULT.withV3AndBelowTransactionalId("stuck")
                 .withV3AndBelowProducerId(stuck.producerId()).withV3AndBelowProducerEpoch(stuck.producerEpoch())
                 .withV3AndBelowTopics(List.of(new AddPartitionsToTxnRequest.Topic("offline", List.of(0))));

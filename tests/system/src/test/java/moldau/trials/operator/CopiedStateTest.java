@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.broker.mirror.GroupSettingChanges;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.trials.operator.Workplace.Said;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,8 +48,8 @@ class CopiedStateTest {
     }
 
     private void set(OperatedSite site, byte type, String name, String key, String value) {
-        site.admin.alterConfigs(type, name,
-                List.of(new Admin.ConfigOp(key, value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value)));
+        site.admin.configs().alter(type, name,
+                List.of(new ConfigOp(key, value == null ? ConfigOp.DELETE : ConfigOp.SET, value)));
         pass(100);
     }
 
@@ -62,9 +64,9 @@ class CopiedStateTest {
 
     @Test
     void whatNoCopyHasIsNamed() {
-        set(source, Admin.CLIENT_METRICS, "apps", "interval.ms", "60000");
-        set(source, Admin.BROKER, "2", "log.cleaner.backoff.ms", "900");
-        set(source, Admin.BROKER, "", "min.insync.replicas", "2");
+        set(source, AdminConfigs.CLIENT_METRICS, "apps", "interval.ms", "60000");
+        set(source, AdminConfigs.BROKER, "2", "log.cleaner.backoff.ms", "900");
+        set(source, AdminConfigs.BROKER, "", "min.insync.replicas", "2");
         at.must(source, "topic", "create", "gone");
         at.must(source, "topic", "delete", "gone", "--yes");
         mirrorTo(small);
@@ -80,14 +82,15 @@ class CopiedStateTest {
 
     @Test
     void aRestoredTopicKeepsWhatItInherited() {
-        set(source, Admin.BROKER, "", "message.max.bytes", "5000000");
-        set(source, Admin.BROKER, "", "min.insync.replicas", "2");
+        set(source, AdminConfigs.BROKER, "", "message.max.bytes", "5000000");
+        set(source, AdminConfigs.BROKER, "", "min.insync.replicas", "2");
         at.must(source, "backup", LOCATION);
 
         assertSays(at.must(small, "restore", LOCATION, "--topics", QueueLoad.TOPIC), "gave it min.insync.replicas=2");
 
         assertEquals("5000000",
-                small.admin.configs(Admin.TOPIC, QueueLoad.TOPIC, List.of("max.message.bytes")).getFirst().value());
+                small.admin.configs().of(AdminConfigs.TOPIC, QueueLoad.TOPIC, List.of("max.message.bytes")).getFirst()
+                .value());
     }
 
     @Test
@@ -95,29 +98,29 @@ class CopiedStateTest {
         var target = new OperatedSite(at.universe, "large", 3, Map.of("default.replication.factor", "1"));
         mirrorTo(target);
 
-        assertEquals(2, target.admin.topic(QueueLoad.TOPIC).partitions().getFirst().replicaNodes().size());
+        assertEquals(2, target.admin.topics().find(QueueLoad.TOPIC).partitions().getFirst().replicaNodes().size());
     }
 
     @Test
     void aGroupLosesOnlyTheSettingsThatTheSourceHasRemoved() {
-        set(small, Admin.GROUP, QueueLoad.GROUP, LIMIT, "7");
+        set(small, AdminConfigs.GROUP, QueueLoad.GROUP, LIMIT, "7");
         mirrorTo(small);
         assertEquals(Map.of(QueueLoad.DELAY, "at", LIMIT, "7"), settingsAt(small));
 
-        set(source, Admin.GROUP, QueueLoad.GROUP, QueueLoad.DELAY, null);
+        set(source, AdminConfigs.GROUP, QueueLoad.GROUP, QueueLoad.DELAY, null);
         pass(7_000);
 
         assertEquals(Map.of(LIMIT, "7"), settingsAt(small));
     }
 
     private static Map<String, String> settingsAt(OperatedSite site) {
-        return GroupSettingChanges.own(site.admin.configs(Admin.GROUP, QueueLoad.GROUP, null));
+        return GroupSettingChanges.own(site.admin.configs().of(AdminConfigs.GROUP, QueueLoad.GROUP, null));
     }
 
     @Test
     void aGroupInUseHereKeepsItsSettingsAndHoldsUpThePromotion() {
         at.must(small, "topic", "create", "local");
-        small.admin.groups().shares().alterOffsets(QueueLoad.GROUP, Map.of(new TopicPartition("local", 0), 0L));
+        small.admin.shareOffsets().alter(QueueLoad.GROUP, Map.of(new TopicPartition("local", 0), 0L));
         mirrorTo(small);
 
         Said said = at.run(small, List.of("mirror", "promote", "m", "--timeout", "8s", "--fence-source"));
@@ -135,7 +138,7 @@ class CopiedStateTest {
         var mirrored = new OperatedSite(at.universe, "mirrored", 1, eager);
         var restored = new OperatedSite(at.universe, "restored", 1, eager);
         assertEquals(Errors.NONE, queue.add(source, true));
-        set(source, Admin.TOPIC, QueueLoad.TOPIC, "retention.ms", "10");
+        set(source, AdminConfigs.TOPIC, QueueLoad.TOPIC, "retention.ms", "10");
 
         mirrorTo(mirrored);
         at.must(source, "backup", LOCATION);
@@ -144,8 +147,9 @@ class CopiedStateTest {
 
         var jobs = new TopicPartition(QueueLoad.TOPIC, 0);
         for (OperatedSite each : List.of(source, mirrored, restored)) {
-            assertEquals(Map.of(jobs, 0L), each.admin.offsets(List.of(jobs), Admin.EARLIEST), each::toString);
-            assertEquals(Map.of(jobs, 1L), each.admin.offsets(List.of(jobs), Admin.LATEST), each::toString);
+            assertEquals(Map.of(jobs, 0L), each.admin.offsets().at(List.of(jobs), AdminOffsets.EARLIEST),
+                    each::toString);
+            assertEquals(Map.of(jobs, 1L), each.admin.offsets().at(List.of(jobs), AdminOffsets.LATEST), each::toString);
         }
     }
 

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.base.sim.Chance;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.inventory.CarriedSettings;
@@ -54,14 +55,14 @@ final class DeclarativeTool {
                 var all = declared.entrySet().stream()
                         .map(it -> new AlterConfigsRequest.Config(it.getKey(), it.getValue())).toList();
                 return AlterConfigsRequest.DEFAULT.withResources(
-                        List.of(new AlterConfigsRequest.Resource(Admin.TOPIC, topic, all)));
+                        List.of(new AlterConfigsRequest.Resource(AdminConfigs.TOPIC, topic, all)));
             }
             var changes = Stream.concat(own.keySet().stream(), declared.keySet().stream()).distinct()
                     .filter(key -> !Objects.equals(own.get(key), declared.get(key)))
                     .map(key -> new IncrementalAlterConfigsRequest.Config(key,
-                            declared.containsKey(key) ? Admin.ConfigOp.SET : Admin.ConfigOp.DELETE, declared.get(key)));
+                            declared.containsKey(key) ? ConfigOp.SET : ConfigOp.DELETE, declared.get(key)));
             return IncrementalAlterConfigsRequest.DEFAULT.withResources(
-                    List.of(new IncrementalAlterConfigsRequest.Resource(Admin.TOPIC, topic, changes.toList())));
+                    List.of(new IncrementalAlterConfigsRequest.Resource(AdminConfigs.TOPIC, topic, changes.toList())));
         }
     }
 
@@ -117,7 +118,8 @@ final class DeclarativeTool {
 
     private void round(Way way) {
         var topics = Workplace.TOPICS.keySet().stream().flatMap(each -> Stream.of(each, each + "-old"))
-                .filter(site::has).map(each -> new DescribeConfigsRequest.Resource(Admin.TOPIC, each, null)).toList();
+                .filter(site::has).map(each -> new DescribeConfigsRequest.Resource(AdminConfigs.TOPIC, each, null))
+                .toList();
         if (topics.isEmpty()) return;
         ask(DescribeConfigsRequest.DEFAULT.withResources(topics), answer -> ((DescribeConfigsResponse) answer)
                 .results().stream().filter(each -> each.errorCode() == Errors.NONE)

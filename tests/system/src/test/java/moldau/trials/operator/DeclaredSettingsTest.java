@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.wire.Errors;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.ThrottleList;
@@ -85,7 +88,7 @@ class DeclaredSettingsTest {
         at.must(site, "restore", "s3://backups/west", "--topics", "audit", "--as", "audit-old");
 
         assertTrue(reached.keySet().containsAll(List.of("STRIMZI met a restore", "TERRAFORM met a restore")));
-        assertEquals(1, SiteReader.topic(site.admin, site.admin.topic("audit-old")).partitions.getFirst().end);
+        assertEquals(1, SiteReader.topic(site.admin, site.admin.topics().find("audit-old")).partitions.getFirst().end);
     }
 
     @Test
@@ -103,9 +106,9 @@ class DeclaredSettingsTest {
         Map<String, String> login = OperatedSite.login("limited");
         login.put("bootstrap.servers", site.at(OperatedSite.LOGIN_PORT));
 
-        try (Admin owner = site.admin.openAnother(login)) {
+        try (ClusterAdmin owner = site.admin.openAnother(login)) {
             Map<String, String> all = CarriedSettings.values(listed("orders"));
-            owner.createTopic(new Admin.NewTopic("clone", 1, (short) 1, all), false);
+            owner.topics().create(new TopicSpec("clone", 1, (short) 1, all), false);
         }
         propagate();
 
@@ -136,9 +139,9 @@ class DeclaredSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"moldau", "moldau-mirror", "moldau-mirror-back"})
     void theClientIdsOfCommandsAndMirrorsGetTheSameList(String clientId) {
-        try (Admin named = site.admin.openAnother(
+        try (ClusterAdmin named = site.admin.openAnother(
                 Map.of("bootstrap.servers", site.at(OperatedSite.OPEN_PORT), "client.id", clientId))) {
-            assertEquals(listed("orders"), named.configs(Admin.TOPIC, "orders", null));
+            assertEquals(listed("orders"), named.configs().of(AdminConfigs.TOPIC, "orders", null));
         }
     }
 
@@ -152,7 +155,7 @@ class DeclaredSettingsTest {
     }
 
     private void set(String key, String value) {
-        site.admin.alterConfigs(Admin.TOPIC, "orders", List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
+        site.admin.configs().alter(AdminConfigs.TOPIC, "orders", List.of(new ConfigOp(key, ConfigOp.SET, value)));
         propagate();
     }
 
@@ -167,10 +170,10 @@ class DeclaredSettingsTest {
     }
 
     private List<DescribeConfigsResponse.Config> listed(String topic) {
-        return site.admin.configs(Admin.TOPIC, topic, null);
+        return site.admin.configs().of(AdminConfigs.TOPIC, topic, null);
     }
 
     private Map<String, String> byName(String topic) {
-        return DeclarativeTool.own(site.admin.configs(Admin.TOPIC, topic, List.copyOf(STATE.keySet())));
+        return DeclarativeTool.own(site.admin.configs().of(AdminConfigs.TOPIC, topic, List.copyOf(STATE.keySet())));
     }
 }

@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.CredentialChange;
 import moldau.status.MirrorStatus;
 import moldau.trials.operator.SiteModel.Permit;
 import moldau.trials.operator.Workplace.Said;
@@ -156,7 +158,7 @@ final class EverydaySteps {
         TopicModel.Part part = topic.partitions.get(index);
         String group = at.oneOf(GROUPS);
         at.story.add("at " + site + ": " + group + " commits " + part.end + " in " + topic.name + "-" + index);
-        site.admin.groups().commit(group, Map.of(new TopicPartition(topic.name, index), part.end));
+        site.admin.groupOffsets().commit(group, Map.of(new TopicPartition(topic.name, index), part.end));
         part.offsets.put(group, part.end);
     }
 
@@ -168,8 +170,8 @@ final class EverydaySteps {
     void changeDefault(OperatedSite site) {
         site.model.retention = retention();
         at.story.add("at " + site + ": the default retention becomes " + site.model.retention);
-        site.admin.alterConfigs(Admin.BROKER, "",
-                List.of(new Admin.ConfigOp("log.retention.ms", Admin.ConfigOp.SET, site.model.retention)));
+        site.admin.configs().alter(AdminConfigs.BROKER, "",
+                List.of(new ConfigOp("log.retention.ms", ConfigOp.SET, site.model.retention)));
     }
 
     void changeRetention(OperatedSite site) {
@@ -206,9 +208,9 @@ final class EverydaySteps {
         }
         String user = "person" + ++names + "x";
         at.story.add("at " + site + ": " + user + " is added");
-        site.admin.users().alter(AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(List.of(
+        site.admin.users().alter(user, CredentialChange.of(
                 new AlterUserScramCredentialsRequest.Upsertion(user, ScramMechanism.SHA_256.code(),
-                        ScramMechanism.ITERATIONS_MIN, new byte[16], new byte[32]))));
+                        ScramMechanism.ITERATIONS_MIN, new byte[16], new byte[32])));
         site.model.users.add(user);
     }
 

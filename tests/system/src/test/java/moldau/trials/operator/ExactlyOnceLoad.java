@@ -18,10 +18,10 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import moldau.base.Endpoint;
 import moldau.broker.coordinator.CoordinatorTopics;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.stored.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
@@ -84,7 +84,7 @@ final class ExactlyOnceLoad {
     void startAt(OperatedSite home) {
         site = home;
         committed = offset(home);
-        producer = home.admin.transactions().terminate(ID);
+        producer = home.admin.transactions().fence(ID);
         sequences.clear();
     }
 
@@ -184,7 +184,7 @@ final class ExactlyOnceLoad {
     }
 
     private static long offset(OperatedSite site) {
-        Groups.Committed found = site.admin.groups().committed(GROUP).get(new TopicPartition(LEDGER, 0));
+        Committed found = site.admin.groupOffsets().committed(GROUP).get(new TopicPartition(LEDGER, 0));
         return found == null ? 0 : found.offset();
     }
 
@@ -207,8 +207,8 @@ final class ExactlyOnceLoad {
     }
 
     private static void readCommitted(OperatedSite site, TopicPartition partition, BiConsumer<String, String> to) {
-        long end = site.admin.offsets(List.of(partition), Admin.LATEST).get(partition);
-        long start = site.admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
+        long end = site.admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
+        long start = site.admin.offsets().at(List.of(partition), AdminOffsets.EARLIEST).get(partition);
         Supplier<Batch> batches = new StoredBatches(site.admin, partition, Uuid.ZERO).between(start, end);
         var open = new HashMap<Long, List<Runnable>>();
         try (var records = new Records()) {

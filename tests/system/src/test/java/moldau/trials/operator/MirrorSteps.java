@@ -217,7 +217,7 @@ final class MirrorSteps {
         at.universe.fabric().healAll();
         for (TopicModel each : mirror.topics()) {
             if (!mirror.follows(each.name)) continue;
-            TopicModel seen = SiteReader.topic(mirror.to.admin, mirror.to.admin.topic(each.name));
+            TopicModel seen = SiteReader.topic(mirror.to.admin, mirror.to.admin.topics().find(each.name));
             for (int i = 0; i < each.partitions.size(); i++) {
                 TopicModel.Part copied = seen.partitions.get(i);
                 TopicModel.Part part = each.partitions.get(i);

@@ -17,7 +17,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.past.ClusterPast;
 import moldau.trials.past.TopicPast;
 import moldau.wire.Uuid;
@@ -38,7 +38,7 @@ final class OperatedSite {
     final String name;
     final SiteModel model = new SiteModel();
     /// For the applications and for the checks. Commands open their own.
-    final Admin admin;
+    final ClusterAdmin admin;
 
     private final Universe universe;
     private final int brokers;
@@ -71,7 +71,7 @@ final class OperatedSite {
         assertTrue(universe.runUntil(() -> nodes.stream().allMatch(each -> each.ready().isDone()), START_NANOS),
                 name + " does not start");
         nodes.forEach(each -> each.ready().join());
-        this.admin = Admin.open(
+        this.admin = ClusterAdmin.open(
                 universe.host(name + "-clients").bootStepped(), Map.of("bootstrap.servers", at(OPEN_PORT)));
     }
 

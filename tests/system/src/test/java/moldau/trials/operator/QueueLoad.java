@@ -9,8 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.BatchBuilder;
@@ -45,9 +47,9 @@ final class QueueLoad {
     }
 
     void create(OperatedSite site) {
-        site.admin.alterConfigs(Admin.GROUP, GROUP, List.of(new Admin.ConfigOp(DELAY, Admin.ConfigOp.SET, "at")));
-        var start = site.admin.offsets(List.of(new TopicPartition(TOPIC, 0)), Admin.EARLIEST);
-        assertEquals(Map.of(), site.admin.groups().shares().alterOffsets(GROUP, start));
+        site.admin.configs().alter(AdminConfigs.GROUP, GROUP, List.of(new ConfigOp(DELAY, ConfigOp.SET, "at")));
+        var start = site.admin.offsets().at(List.of(new TopicPartition(TOPIC, 0)), AdminOffsets.EARLIEST);
+        assertEquals(Map.of(), site.admin.shareOffsets().alter(GROUP, start));
     }
 
     /// @return the error code
@@ -67,7 +69,7 @@ final class QueueLoad {
     /// @param jobs as [#open], and is changed accordingly
     void work(OperatedSite site, SortedMap<Long, Integer> jobs) {
         String member = new Uuid(1, ++workers).toString();
-        Uuid topic = site.admin.topic(TOPIC).topicId();
+        Uuid topic = site.admin.topics().find(TOPIC).topicId();
         var fetch = ShareFetchRequest.DEFAULT.withGroupId(GROUP).withMemberId(member).withMaxWaitMs(200).withMinBytes(1)
                 .withMaxRecords(500).withBatchSize(500).withTopics(List.of(
                         new ShareFetchRequest.Topic(topic, List.of(ShareFetchRequest.Partition.DEFAULT))));

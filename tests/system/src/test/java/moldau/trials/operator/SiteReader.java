@@ -3,10 +3,11 @@ package moldau.trials.operator;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.TopicTrash;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.stored.StoredBatches;
 import moldau.status.MirrorStatus;
 import moldau.trials.operator.SiteModel.Permit;
 import moldau.trials.operator.TopicModel.Written;
@@ -32,41 +33,44 @@ final class SiteReader {
 
     private SiteReader() {}
 
-    static SiteModel read(Admin admin) {
+    static SiteModel read(ClusterAdmin admin) {
         var site = new SiteModel();
-        for (MetadataResponse.Topic each : admin.topics()) {
+        for (MetadataResponse.Topic each : admin.topics().list()) {
             if (!each.isInternal()) site.topics.put(each.name(), topic(admin, each));
         }
         for (var group : admin.groups().list(List.of(), List.of())) {
-            admin.groups().committed(group.groupId()).forEach((at, committed) -> site.topics
+            admin.groupOffsets().committed(group.groupId()).forEach((at, committed) -> site.topics
                     .computeIfAbsent(at.topic(), name -> new TopicModel(name, at.partition() + 1))
                     .partitions.get(at.partition()).offsets.put(group.groupId(), committed.offset()));
         }
-        new TopicTrash(admin).list().forEach(each -> site.deleted.add(new TopicModel(each.name(), 0)));
+        admin.trash().list().forEach(each -> site.deleted.add(new TopicModel(each.name(), 0)));
         MirrorDefinition.all(MirrorStatus.settings(admin))
                 .forEach((name, it) -> site.mirrors.put(name, it.phase() == MirrorPhase.PROMOTED));
-        for (var each : admin.configs(Admin.BROKER, "", List.of("log.retention.ms"))) site.retention = each.value();
+        for (var each : admin.configs().of(AdminConfigs.BROKER, "", List.of("log.retention.ms"))) {
+            site.retention = each.value();
+        }
         readAccess(admin, site);
         return site;
     }
 
-    static TopicModel topic(Admin admin, MetadataResponse.Topic found) {
+    static TopicModel topic(ClusterAdmin admin, MetadataResponse.Topic found) {
         var topic = new TopicModel(found.name(), found.partitions().size());
-        for (var each : admin.configs(Admin.TOPIC, List.of(found.name()),
+        for (var each : admin.configs().ofEach(AdminConfigs.TOPIC, List.of(found.name()),
                 List.of("retention.ms", TopicMirror.NAME, RESTORE_MARK)).getOrDefault(found.name(), List.of())) {
             if (each.configSource() != SET_ON_TOPIC) continue;
             if (each.name().equals("retention.ms")) topic.retention = each.value();
             // A topic that a restore has not finished is as read-only as a mirrored one.
             else topic.mirror = each.value();
         }
-        admin.offsets(admin.partitions(found.name()), Admin.LATEST).forEach((partition, end) ->
+        admin.offsets().at(admin.topics().partitions(found.name()), AdminOffsets.LATEST).forEach((partition, end) ->
                 readRecords(admin, partition, found, end, topic.partitions.get(partition.partition())));
         return topic;
     }
 
     private static void readRecords(
-            Admin admin, TopicPartition partition, MetadataResponse.Topic topic, long end, TopicModel.Part into) {
-        long start = admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
+            ClusterAdmin admin, TopicPartition partition, MetadataResponse.Topic topic, long end,
+            TopicModel.Part into) {
+        long start = admin.offsets().at(List.of(partition), AdminOffsets.EARLIEST).get(partition);
         Supplier<Batch> batches = new StoredBatches(admin, partition, topic.topicId()).between(start, end);
         try (var records = new Records()) {
             // Control records count too, because no transaction is written, and some clients hand them out.
@@ -79,7 +83,7 @@ final class SiteReader {
         }
     }
 
-    private static void readAccess(Admin admin, SiteModel site) {
+    private static void readAccess(ClusterAdmin admin, SiteModel site) {
         var acls = new DescribeAclsRequest(ANY, null, ANY, null, null, ANY, ANY);
         for (var resource : admin.links().askAny(acls, DescribeAclsResponse.class).resources()) {
             for (var each : resource.acls()) {

@@ -199,7 +199,7 @@ final class Workplace {
         universe.run(5_000 * MILLI);
         for (TopicModel each : mirror.toContinue()) {
             load.stop(each);
-            TopicModel seen = SiteReader.topic(mirror.to.admin, mirror.to.admin.topic(each.name));
+            TopicModel seen = SiteReader.topic(mirror.to.admin, mirror.to.admin.topics().find(each.name));
             for (int i = 0; i < each.partitions.size(); i++) {
                 if (seen.partitions.get(i).beginsWith(each.partitions.get(i))) continue;
                 fail("the failback has removed records of " + each.name + "-" + i + " unasked");

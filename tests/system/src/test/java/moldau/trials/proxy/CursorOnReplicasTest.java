@@ -8,9 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import javax.net.SocketFactory;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.http.CallerClients;
 import moldau.http.HttpListener;
 import moldau.http.Logins;
@@ -61,9 +62,10 @@ class CursorOnReplicasTest {
 
     /// @return the leader, and then the followers
     private static List<Moldau> createTopic(String name) {
-        try (Admin admin = Admin.open(settings())) {
+        try (ClusterAdmin admin = ClusterAdmin.open(settings())) {
             cluster.createTopic(name, 1);
-            return admin.topic(name).partitions().getFirst().replicaNodes().stream().map(cluster::node).toList();
+            return admin.topics().find(name).partitions().getFirst().replicaNodes().stream().map(cluster::node)
+                    .toList();
         }
     }
 
@@ -79,8 +81,8 @@ class CursorOnReplicasTest {
 
     @Test
     void aMinorityOfTheReplicasDoesNotDecide() throws IOException {
-        try (Admin admin = Admin.open(settings())) {
-            admin.createTopic(new Admin.NewTopic("pair", 1, (short) 2, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(settings())) {
+            admin.topics().create(new TopicSpec("pair", 1, (short) 2, Map.of()), false);
         }
         Reply partition = untilStatus(200, "/topics/pair/partitions/0");
         Moldau follower = cluster.node(((Number) partition.at("replicas", 1, "broker")).intValue());
@@ -121,9 +123,9 @@ class CursorOnReplicasTest {
         user.post("/topics/twice", "1\n2\n3").expect(200);
 
         try (var stream = user.begin("GET /topics/twice/events?offset=0:2 HTTP/1.0");
-                Admin admin = Admin.open(settings())) {
+                ClusterAdmin admin = ClusterAdmin.open(settings())) {
             assertTrue(stream.next("data: ").endsWith("'value':3}"));
-            admin.deleteTopic("twice");
+            admin.topics().delete("twice");
             createTopic("twice");
             try (Producer producer = Producer.open(settings())) {
                 producer.send(Event.of("twice", null, new byte[] {'4'})).join();

@@ -19,12 +19,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import javax.net.SocketFactory;
 import moldau.base.fault.Planted;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.NodeMemory;
@@ -120,7 +122,7 @@ class HttpMemoryTest {
     }
 
     private static void set(byte type, String name, String key, String value) {
-        cluster.admin().alterConfigs(type, name, List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
+        cluster.admin().configs().alter(type, name, List.of(new ConfigOp(key, ConfigOp.SET, value)));
     }
 
     private static byte[] noise(int size) {
@@ -168,7 +170,7 @@ class HttpMemoryTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void aJobThatIsTooLargeComesWithTheOthers() throws IOException {
-        set(Admin.GROUP, "workers", "share.auto.offset.reset", "earliest");
+        set(AdminConfigs.GROUP, "workers", "share.auto.offset.reset", "earliest");
 
         Reply jobs = program.await("POST", "/queues/workers/take?topic=documents&limit=9", "receipt").expect(200);
 
@@ -181,7 +183,7 @@ class HttpMemoryTest {
     @Order(Integer.MAX_VALUE - 1)
     void aJobWhoseMemoryOthersHoldIsGivenBackAndNotSentWithoutItsContent() throws IOException {
         broker.createTopic("scans", 1);
-        set(Admin.GROUP, "clerks", "share.auto.offset.reset", "earliest");
+        set(AdminConfigs.GROUP, "clerks", "share.auto.offset.reset", "earliest");
         write("scans", 0, "zstd", json("0"), json("'" + "x".repeat(500_000) + "'"));
         String take = "/queues/clerks/take?topic=scans&limit=9";
 
@@ -197,7 +199,7 @@ class HttpMemoryTest {
     @Test
     void aBatchThatIsTooLargeToFetchHoldsUpNeitherItsPartitionNorOthers() throws IOException {
         broker.createTopic("videos", 2);
-        set(Admin.TOPIC, "videos", "max.message.bytes", "" + 4 * MIB);
+        set(AdminConfigs.TOPIC, "videos", "max.message.bytes", "" + 4 * MIB);
         write("videos", 0, "none", noise(3 * MIB));
         write("videos", 0, "none", json("1"));
         write("videos", 1, "none", json("2"));
@@ -226,7 +228,7 @@ class HttpMemoryTest {
         for (int i = 0; i < partitions; i++) offsets.add(new ArrayList<>());
 
         try (RecordReader reader = cluster.reader(own, Map.of("max.poll.records", "1"))) {
-            reader.consumer().assign(cluster.admin().partitions("logs"));
+            reader.consumer().assign(cluster.admin().topics().partitions("logs"));
             for (int count = 0; count < partitions * lines.length; ) {
                 RecordReader.Read read = reader.next(Duration.ofSeconds(1));
                 if (read == null) continue;
@@ -250,7 +252,7 @@ class HttpMemoryTest {
         var own = new ServiceMemory(20 * MIB);
 
         try (RecordReader reader = cluster.reader(own, Map.of("max.poll.records", "1"))) {
-            reader.consumer().assign(cluster.admin().partitions("photos"));
+            reader.consumer().assign(cluster.admin().topics().partitions("photos"));
             RecordReader.Read read = null;
             while (read == null) read = reader.next(Duration.ofSeconds(1));
 
@@ -299,14 +301,14 @@ class HttpMemoryTest {
     @Test
     void aClientWhoseEventLoopHasFailedIsReplaced() throws InterruptedException {
         try (var own = new CallerClients(broker.bootstrapServers())) {
-            Admin failed = own.admin();
+            ClusterAdmin failed = own.admin();
             failed.links().loop().insist(() -> {
                 throw new Planted("the loop of a caller's client");
             });
             while (!failed.links().failure().hasHappened()) Thread.sleep(10);
 
             assertNotSame(failed, own.admin());
-            assertEquals(1, own.admin().partitions("documents").size());
+            assertEquals(1, own.admin().topics().partitions("documents").size());
         }
     }
 }

@@ -138,7 +138,7 @@ class HttpUnderFaultsTest {
         broker.createTopic("growing", 1);
         try (Exchange chart = reader.begin("GET /api/topics/growing/chart?measure=sum&field=n HTTP/1.0")) {
             chart.next("data: ");
-            cluster.admin().createPartitions("growing", 2, null);
+            cluster.admin().topics().createPartitions("growing", 2, null);
             write("growing", 1, "{\"n\":7}".getBytes(UTF_8));
 
             awaitEvent(chart, "'total':7.0");
@@ -154,7 +154,7 @@ class HttpUnderFaultsTest {
             for (int i = 0; i < 2; i++) producer.send(Event.of("paid", null, new byte[1]));
             producer.commitTransaction();
         }
-        cluster.admin().deleteRecords(Map.of(new TopicPartition("paid", 0), 1L));
+        cluster.admin().offsets().deleteRecords(Map.of(new TopicPartition("paid", 0), 1L)).await().all();
 
         Reply reply = reader.await("GET", "/api/topics/paid/outcomes?of=0:0,0:1", "committed");
 

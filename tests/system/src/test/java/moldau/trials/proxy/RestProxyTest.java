@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.StringSerializer;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.server.EndpointRefused;
@@ -47,14 +50,14 @@ class RestProxyTest {
     static Path home;
 
     private static Server server;
-    private static Admin admin;
+    private static ClusterAdmin admin;
     private static ProxyUser user;
 
     @BeforeAll
     static void start() {
         int port = FreePort.next();
         server = Server.startDevelopment(settings("data", "http://127.0.0.1:" + port));
-        admin = Admin.open(server.clientSettings());
+        admin = ClusterAdmin.open(server.clientSettings());
         user = new ProxyUser(SocketFactory.getDefault(), port, "127.0.0.1", null);
     }
 
@@ -74,7 +77,7 @@ class RestProxyTest {
 
     /// @return the topic's path
     private static String create(String topic, int partitions) {
-        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of("max.message.bytes", "20000")),
+        admin.topics().create(new TopicSpec(topic, partitions, (short) 1, Map.of("max.message.bytes", "20000")),
                 false);
         return "/topics/" + topic;
     }
@@ -360,8 +363,8 @@ class RestProxyTest {
     @Test
     void aTakeThatDoesNotWaitGetsItsJobAndAnEmptyOneLocksNothing() throws IOException {
         String topic = create("rare-jobs", 1);
-        admin.alterConfigs(Admin.GROUP, "hasty",
-                List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest")));
+        admin.configs().alter(AdminConfigs.GROUP, "hasty",
+                List.of(new ConfigOp("share.auto.offset.reset", ConfigOp.SET, "earliest")));
         user.post(topic, "0").expect(200);
         String take = "/queues/hasty/take?topic=rare-jobs&timeout=0&limit=";
         user.post("/queues/hasty/acknowledge", user.await("POST", take + 1, "receipt").body()).expect(200);
@@ -384,7 +387,7 @@ class RestProxyTest {
         create("late-jobs", 1);
         try (Exchange abandoned = user.begin("POST /queues/gone/take?topic=late-jobs&timeout=30000 HTTP/1.1")) {
             // The take is under way once its member has created the group.
-            while (admin.groups().shares().find("gone") == null) Thread.sleep(10);
+            while (admin.groups().findShare("gone") == null) Thread.sleep(10);
             abandoned.socket().shutdownOutput();
 
             assertEquals("400 Bad Request", abandoned.next("HTTP/1.1 "));
@@ -410,7 +413,7 @@ class RestProxyTest {
     }
 
     private static long committed(String group, String topic) {
-        var found = admin.groups().committed(group).get(new TopicPartition(topic, 0));
+        var found = admin.groupOffsets().committed(group).get(new TopicPartition(topic, 0));
         return found == null ? -1 : found.offset();
     }
 
@@ -529,8 +532,8 @@ class RestProxyTest {
     @Test
     void aJobOfAnotherFormatIsDeliveredWithTheReason() throws IOException {
         user.post(create("odd-jobs", 1), "7").expect(200);
-        admin.alterConfigs(Admin.GROUP, "choosy",
-                List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest")));
+        admin.configs().alter(AdminConfigs.GROUP, "choosy",
+                List.of(new ConfigOp("share.auto.offset.reset", ConfigOp.SET, "earliest")));
 
         Reply taken = user.await("POST", "/queues/choosy/take?topic=odd-jobs&format=avro", "receipt").expect(200);
 
@@ -541,9 +544,9 @@ class RestProxyTest {
     @Test
     void jobsComeAgainUntilTheyAreAcknowledged() throws IOException {
         user.post(create("jobs", 1), "0\n1\n2").expect(200);
-        admin.alterConfigs(Admin.GROUP, "workers", List.of(
-                new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest"),
-                new Admin.ConfigOp("share.record.lock.duration.ms", Admin.ConfigOp.SET, "60000")));
+        admin.configs().alter(AdminConfigs.GROUP, "workers", List.of(
+                new ConfigOp("share.auto.offset.reset", ConfigOp.SET, "earliest"),
+                new ConfigOp("share.record.lock.duration.ms", ConfigOp.SET, "60000")));
         String queue = "/queues/workers/";
         String take = queue + "take?topic=jobs&limit=3";
         Reply taken = user.await("POST", take, "receipt").expect(200);

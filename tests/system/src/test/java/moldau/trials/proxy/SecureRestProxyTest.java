@@ -15,9 +15,12 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import moldau.base.tls.Authority.Spec;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.trials.proxy.ProxyUser.Exchange;
@@ -54,7 +57,7 @@ class SecureRestProxyTest {
 
     private static NodeProcess node;
     private static Map<String, String> asAdmin;
-    private static Admin admin;
+    private static ClusterAdmin admin;
     private static SocketFactory sockets;
     private static int port;
 
@@ -85,9 +88,9 @@ class SecureRestProxyTest {
         asAdmin = new HashMap<>(pems.trust());
         asAdmin.putAll(Map.of("bootstrap.servers", brokers, "security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN",
                 "sasl.jaas.config", MODULE + "username=node password=secret;"));
-        admin = Admin.open(asAdmin);
+        admin = ClusterAdmin.open(asAdmin);
         for (String each : List.of("orders", "later", "large", "jobs", "throttled")) {
-            admin.createTopic(new Admin.NewTopic(each, 1, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec(each, 1, (short) 1, Map.of()), false);
         }
         grant("ann", ALLOWED, ResourceType.TOPIC, "orders", AclOperation.ALL);
         grant("ann", ALLOWED, ResourceType.GROUP, "billing", AclOperation.READ);
@@ -175,7 +178,7 @@ class SecureRestProxyTest {
 
     @Test
     void aConsumerGetsItsRecordsOverTls() throws IOException {
-        admin.createTopic(new Admin.NewTopic("receipts", 1, (short) 1, Map.of()), false);
+        admin.topics().create(new TopicSpec("receipts", 1, (short) 1, Map.of()), false);
         ProxyUser user = as("node", OTHER);
         String instance = "/consumers/auditing/instances/a";
         user.post("/topics/receipts", "1").expect(200);
@@ -268,8 +271,8 @@ class SecureRestProxyTest {
         try (Producer producer = Producer.open(settings)) {
             for (int i = 0; i < 500; i++) producer.send(Event.of("jobs", null, value));
         }
-        admin.alterConfigs(Admin.GROUP, "workers",
-                List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest")));
+        admin.configs().alter(AdminConfigs.GROUP, "workers",
+                List.of(new ConfigOp("share.auto.offset.reset", ConfigOp.SET, "earliest")));
 
         // The response is not read to its end, because the node has all 500 jobs before it sends the first.
         String line = "POST /queues/workers/take?topic=jobs&limit=500&timeout=30000 HTTP/1.0";

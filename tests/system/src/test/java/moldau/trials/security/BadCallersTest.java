@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import moldau.base.tls.Authority.Spec;
 import moldau.client.Refused;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.wire.WireWriter;
@@ -214,8 +215,8 @@ class BadCallersTest {
             each.socket.close();
         }
         // Meanwhile others were served.
-        try (var admin = moldau.client.Admin.open(user("PLAIN", "bob", SECRET))) {
-            assertEquals(List.of(), admin.topics());
+        try (var admin = ClusterAdmin.open(user("PLAIN", "bob", SECRET))) {
+            assertEquals(List.of(), admin.topics().list());
         }
     }
 
@@ -240,8 +241,8 @@ class BadCallersTest {
     }
 
     private static void refusedByOurs(Map<String, String> settings, String why) {
-        try (var admin = moldau.client.Admin.open(settings)) {
-            var refused = assertThrows(Refused.class, admin::topics);
+        try (var admin = ClusterAdmin.open(settings)) {
+            var refused = assertThrows(Refused.class, admin.topics()::list);
             CANARY.hear(refused);
             assertTrue(refused.getMessage().contains(why), refused.getMessage());
         }

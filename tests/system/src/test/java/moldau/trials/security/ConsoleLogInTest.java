@@ -21,10 +21,11 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import moldau.base.tls.Authority.Spec;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
@@ -90,9 +91,9 @@ class ConsoleLogInTest {
         settings.putAll(Map.of("bootstrap.servers", brokers, "security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN",
                 "sasl.jaas.config", MODULE + "username=\"node\" password=\"n\";"));
         asNode = settings;
-        try (Admin admin = Admin.open(settings)) {
-            admin.createTopic(new Admin.NewTopic("orders", 1, (short) 1, Map.of()), false);
-            admin.createTopic(new Admin.NewTopic("sales", 1, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(settings)) {
+            admin.topics().create(new TopicSpec("orders", 1, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec("sales", 1, (short) 1, Map.of()), false);
             try (Producer producer = Producer.open(settings)) {
                 producer.send(Event.of("orders", null, "paid by nobody".getBytes()));
                 producer.flush();
@@ -100,7 +101,7 @@ class ConsoleLogInTest {
             admin.links().askAny(new CreateAclsRequest(List.of(new CreateAclsRequest.Creation(ResourceType.TOPIC.code(),
                     "sales", PatternType.LITERAL.code(), "User:ann", "*", AclOperation.WRITE.code(),
                     AclPermission.ALLOW.code()))), CreateAclsResponse.class);
-            admin.groups().commit("readers", Map.of(new TopicPartition("orders", 0), 1L));
+            admin.groupOffsets().commit("readers", Map.of(new TopicPartition("orders", 0), 1L));
         }
     }
 
@@ -173,8 +174,8 @@ class ConsoleLogInTest {
     @Test
     void connectorsAreShownOnlyToWhoMayReadTheStatusTopic() throws Exception {
         String topic = "etl-connect-status";
-        try (Admin admin = Admin.open(asNode); Producer producer = Producer.open(asNode)) {
-            admin.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(asNode); Producer producer = Producer.open(asNode)) {
+            admin.topics().create(new TopicSpec(topic, 1, (short) 1, Map.of()), false);
             for (int i = 0; i <= 2_100; i++) {
                 producer.send(Event.of(topic, ("status-connector-" + (i == 0 ? "first" : "busy")).getBytes(),
                         ("{\"state\":\"FAILED\",\"worker_id\":\"w:1\",\"trace\":\"t" + i + "\"}").getBytes()));

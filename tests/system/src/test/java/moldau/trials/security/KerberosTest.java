@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import moldau.client.Refused;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.trials.kit.TestNode;
@@ -186,8 +187,8 @@ class KerberosTest {
         try (var producer = moldau.client.Producer.open(ours("alice"))) {
             assertEquals(1, producer.send(moldau.client.Event.of("safe", null, new byte[1])).get().offset());
         }
-        try (var admin = moldau.client.Admin.open(ours("bob"))) {
-            assertEquals(List.of(), admin.topics());
+        try (var admin = ClusterAdmin.open(ours("bob"))) {
+            assertEquals(List.of(), admin.topics().list());
         }
     }
 
@@ -200,18 +201,18 @@ class KerberosTest {
         Map<String, String> settings = ours("alice");
         settings.put("sasl.jaas.config", "com.sun.security.auth.module.Krb5LoginModule required useTicketCache=true "
                 + "ticketCache=\"" + cache + "\";");
-        try (var admin = moldau.client.Admin.open(settings)) {
-            assertEquals("safe", admin.topic("safe").name());
+        try (var admin = ClusterAdmin.open(settings)) {
+            assertEquals("safe", admin.topics().find("safe").name());
         }
     }
 
     /// Apache Kafka's client repeats its log-in, ours comes again.
     @Test
     void clientsLiveLongerThanTheirLogIn() throws Exception {
-        try (Admin theirs = Admin.create(theirs("root")); var ours = moldau.client.Admin.open(ours("root"))) {
+        try (Admin theirs = Admin.create(theirs("root")); var ours = ClusterAdmin.open(ours("root"))) {
             for (long until = System.nanoTime() + 2_500_000_000L; System.nanoTime() < until; ) {
                 assertTrue(theirs.listTopics().names().get().contains("safe"));
-                assertEquals("safe", ours.topic("safe").name());
+                assertEquals("safe", ours.topics().find("safe").name());
                 TimeUnit.MILLISECONDS.sleep(100);
             }
         }
@@ -270,8 +271,8 @@ class KerberosTest {
             var failed = assertThrows(ExecutionException.class, () -> admin.describeCluster().nodes().get());
             assertInstanceOf(SaslAuthenticationException.class, failed.getCause());
         }
-        try (var admin = moldau.client.Admin.open(ours("mallory"))) {
-            String why = assertThrows(Refused.class, admin::topics).getMessage();
+        try (var admin = ClusterAdmin.open(ours("mallory"))) {
+            String why = assertThrows(Refused.class, admin.topics()::list).getMessage();
             assertTrue(why.contains("principal.to.local.rules"), why);
         }
     }
@@ -280,8 +281,8 @@ class KerberosTest {
     void whoTheKdcDoesNotKnowGetsNoTicket() throws Exception {
         add("gone");
         kdc.deletePrincipal("gone@" + REALM);
-        try (var admin = moldau.client.Admin.open(ours("gone"))) {
-            String why = assertThrows(Refused.class, admin::topics).getMessage();
+        try (var admin = ClusterAdmin.open(ours("gone"))) {
+            String why = assertThrows(Refused.class, admin.topics()::list).getMessage();
             assertTrue(why.contains("Kerberos issued no ticket to gone@" + REALM), why);
         }
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import moldau.base.tls.Authority.Spec;
 import moldau.client.Refused;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import org.apache.kafka.clients.admin.Admin;
@@ -113,8 +114,8 @@ class SaslTest {
                     new ByteArraySerializer(), new ByteArraySerializer())) {
                 producer.send(new ProducerRecord<>("safe", "x".getBytes(UTF_8))).get();
             }
-            try (var admin = moldau.client.Admin.open(ours(at, mechanism, user, CANARY))) {
-                assertEquals("safe", admin.topic("safe").name());
+            try (var admin = ClusterAdmin.open(ours(at, mechanism, user, CANARY))) {
+                assertEquals("safe", admin.topics().find("safe").name());
             }
         }
     }
@@ -130,8 +131,8 @@ class SaslTest {
                 assertInstanceOf(SaslAuthenticationException.class, failed.getCause());
                 messages.add(failed.getCause().getMessage());
             }
-            try (var admin = moldau.client.Admin.open(ours(plain, mechanism, each, "wrong"))) {
-                var failed = assertThrows(Refused.class, admin::topics);
+            try (var admin = ClusterAdmin.open(ours(plain, mechanism, each, "wrong"))) {
+                var failed = assertThrows(Refused.class, admin.topics()::list);
                 assertTrue(failed.getMessage().contains("Authentication failed"), failed.getMessage());
             }
         }
@@ -155,8 +156,8 @@ class SaslTest {
     }
 
     private static boolean comesIn(String user, String password) {
-        try (var admin = moldau.client.Admin.open(ours(plain, "SCRAM-SHA-512", user, password))) {
-            admin.topics();
+        try (var admin = ClusterAdmin.open(ours(plain, "SCRAM-SHA-512", user, password))) {
+            admin.topics().list();
             return true;
         } catch (Refused refused) {
             return false;
@@ -167,8 +168,8 @@ class SaslTest {
     void whoSaysNothingOfItselfGetsNothing() {
         var settings = Map.of("bootstrap.servers", plain, "default.api.timeout.ms", "2000",
                 "request.timeout.ms", "1000");
-        try (var admin = moldau.client.Admin.open(settings)) {
-            assertThrows(RuntimeException.class, admin::topics);
+        try (var admin = ClusterAdmin.open(settings)) {
+            assertThrows(RuntimeException.class, admin.topics()::list);
         }
     }
 
@@ -189,12 +190,12 @@ class SaslTest {
                         bearer.createDelegationToken().delegationToken().get());
                 assertInstanceOf(UnsupportedByAuthenticationException.class, begets.getCause());
             }
-            try (var bearer = moldau.client.Admin.open(byToken)) {
-                assertEquals("safe", bearer.topic("safe").name());
+            try (var bearer = ClusterAdmin.open(byToken)) {
+                assertEquals("safe", bearer.topics().find("safe").name());
             }
             admin.expireDelegationToken(token.hmac(), new ExpireDelegationTokenOptions().expiryTimePeriodMs(-1))
                     .expiryTimestamp().get();
-            try (var bearer = moldau.client.Admin.open(byToken)) {
+            try (var bearer = ClusterAdmin.open(byToken)) {
                 assertThrows(Refused.class, bearer::topics);
             }
         }

@@ -34,6 +34,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.security.auth.SslEngineFactory;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import org.apache.kafka.clients.admin.Admin;
@@ -112,8 +113,8 @@ class TlsTest {
             var failed = assertThrows(ExecutionException.class, () -> admin.describeCluster().nodes().get());
             assertInstanceOf(SslAuthenticationException.class, failed.getCause());
         }
-        try (var admin = moldau.client.Admin.open(ours(strangers))) {
-            var failed = assertThrows(Refused.class, admin::topics);
+        try (var admin = ClusterAdmin.open(ours(strangers))) {
+            var failed = assertThrows(Refused.class, admin.topics()::list);
             assertTrue(failed.getMessage().contains("its certificate was not issued by a CA in the local truststore"),
                     failed.getMessage());
         }
@@ -179,8 +180,8 @@ class TlsTest {
     void aPlainClientIsToldOfInTheLog() throws IOException {
         var plain = Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", "2000",
                 "request.timeout.ms", "1000");
-        try (var admin = moldau.client.Admin.open(plain)) {
-            assertThrows(RuntimeException.class, admin::topics);
+        try (var admin = ClusterAdmin.open(plain)) {
+            assertThrows(RuntimeException.class, admin.topics()::list);
         }
 
         node.awaitLine("on listener SSL failed: it sent data that is not TLS");

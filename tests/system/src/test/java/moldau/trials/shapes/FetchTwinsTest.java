@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import moldau.broker.metadata.Format;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.wire.batch.Batch;
@@ -90,7 +91,7 @@ class FetchTwinsTest {
     @Test
     @Order(2)
     void aFullResponseDoesNotWaitForItsMinimum() throws Exception {
-        try (var producer = producer(Map.of()); Admin admin = admin()) {
+        try (var producer = producer(Map.of()); ClusterAdmin admin = admin()) {
             for (int i = 0; i < 30; i++) {
                 producer.send(new ProducerRecord<>(BACKLOG, i % 3, "key", "x".repeat(1_000))).get();
             }
@@ -111,7 +112,7 @@ class FetchTwinsTest {
     void bothBrokersGiveTheSameResponses() {
         var random = new Random(SEED);
         long end;
-        try (Admin admin = admin()) {
+        try (ClusterAdmin admin = admin()) {
             end = endOffset(admin);
         }
         List<Question> questions = IntStream.range(0, 600).mapToObj(_ -> new Question(
@@ -150,7 +151,7 @@ class FetchTwinsTest {
     }
 
     private static List<FetchResponse.Partition> ask(List<Question> questions) {
-        try (Admin admin = admin()) {
+        try (ClusterAdmin admin = admin()) {
             // This waits until the partition has its leader.
             endOffset(admin);
             return questions.stream().map(each -> {
@@ -210,16 +211,16 @@ class FetchTwinsTest {
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
-    private static Admin admin() {
-        return Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+    private static ClusterAdmin admin() {
+        return ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
     }
 
-    private static long endOffset(Admin admin) {
+    private static long endOffset(ClusterAdmin admin) {
         var partition = new TopicPartition(TOPIC, 0);
-        return admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+        return admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
     }
 
-    private static FetchResponse send(Admin admin, short version, FetchRequest request) {
+    private static FetchResponse send(ClusterAdmin admin, short version, FetchRequest request) {
         var links = admin.links();
         return (FetchResponse) links.await(links.ask(links.bootstrap().getFirst(), request, version));
     }

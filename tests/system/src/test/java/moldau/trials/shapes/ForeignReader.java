@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import moldau.client.engine.admin.ClusterAdmin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -34,7 +35,7 @@ enum ForeignReader {
         return switch (this) {
             case APACHE -> withApache(address, fetchBytes, topics);
             case LIKE_KAFKA_GO -> {
-                try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", address))) {
+                try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", address))) {
                     yield topics.stream().flatMap(each -> StrictReader.read(admin, each, fetchBytes).stream()).toList();
                 }
             }

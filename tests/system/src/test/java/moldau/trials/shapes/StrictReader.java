@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.consumer.FetchedBatches;
 import moldau.client.engine.consumer.HandedOut;
 import moldau.wire.batch.Batches;
@@ -29,11 +30,11 @@ final class StrictReader {
     private StrictReader() {}
 
     /// As [ForeignReader#read].
-    static List<String> read(Admin admin, String topic, int fetchBytes) {
+    static List<String> read(ClusterAdmin admin, String topic, int fetchBytes) {
         var partition = new TopicPartition(topic, 0);
         var lines = new ArrayList<String>();
-        long offset = admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
-        long end = admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+        long offset = admin.offsets().at(List.of(partition), AdminOffsets.EARLIEST).get(partition);
+        long end = admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
         try (var records = new Records()) {
             while (offset < end) {
                 FetchResponse.Partition row = fetch(admin, topic, offset, fetchBytes);
@@ -50,11 +51,11 @@ final class StrictReader {
         return lines;
     }
 
-    private static FetchResponse.Partition fetch(Admin admin, String topic, long offset, int bytes) {
+    private static FetchResponse.Partition fetch(ClusterAdmin admin, String topic, long offset, int bytes) {
         var request = FetchRequest.DEFAULT.withIsolationLevel(READ_COMMITTED).withMinBytes(1).withMaxWaitMs(25_000)
                 .withTopics(List.of(FetchRequest.Topic.DEFAULT.withTopic(topic).withPartitions(
                         List.of(FetchRequest.Partition.DEFAULT.withFetchOffset(offset).withPartitionMaxBytes(bytes)))));
-        var response = admin.links().await(admin.links().ask(admin.links().bootstrap().getFirst(), request, VERSION));
+        var response = admin.links().await(admin.links().ask(admin.bootstrap().getFirst(), request, VERSION));
         return ((FetchResponse) response).responses().getFirst().partitions().getFirst();
     }
 }

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import moldau.client.Admin;
-import moldau.client.TopicTrash;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.torture.History;
 import moldau.wire.Uuid;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -22,7 +21,7 @@ final class UndeleteLoad extends SoakLoad {
     private final SoakTopic topic;
     private final History history = new History();
     private final BlockingProducer producer;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Uuid id;
     private final AtomicLong undeletes = new AtomicLong();
     private final Routine cycling;
@@ -34,8 +33,8 @@ final class UndeleteLoad extends SoakLoad {
         cluster.configure(SoakCluster.ALL_BROKERS,
                 Map.of("moldau.topic.undelete.hours", "24", "moldau.topic.undelete.min.free.percent", "0"));
         topic = new SoakTopic(cluster, "undeleted", PARTITIONS).create(SoakCluster.NODES, Map.of());
-        admin = Admin.open(Map.of("bootstrap.servers", cluster.bootstrap()));
-        id = admin.topic(topic.name()).topicId();
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", cluster.bootstrap()));
+        id = admin.topics().find(topic.name()).topicId();
         producer = new BlockingProducer(cluster.bootstrap());
         cycling = repeat("the operator who deletes", PAUSE, this::cycle);
     }
@@ -65,7 +64,7 @@ final class UndeleteLoad extends SoakLoad {
     }
 
     private boolean undelete() {
-        new TopicTrash(admin).undelete(topic.name(), id);
+        admin.trash().undelete(topic.name(), id);
         return true;
     }
 

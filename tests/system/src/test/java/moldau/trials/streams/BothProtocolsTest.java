@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
-import moldau.client.GroupDescription;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.Refused;
 import moldau.streams.KafkaStreams;
 import moldau.trials.kit.NodeProcess;

@@ -152,7 +152,7 @@ class CatchingUpTest {
         settings.put("auto.offset.reset", usual);
         settings.put("max.partition.fetch.bytes", "1000");
         var input = new TopicPartition(name, 0);
-        lab.admin().groups().commit(name, Map.of(input, 0L));
+        lab.admin().groupOffsets().commit(name, Map.of(input, 0L));
         // Each is a batch of its own, of which the consumer holds only a few.
         for (int i = 0; i < 30; i++) lab.write(name, i + "=" + "x".repeat(1_000));
         var hasBegun = new CompletableFuture<Void>();
@@ -175,7 +175,7 @@ class CatchingUpTest {
             streams.start();
             try {
                 Lab.until("begun", hasBegun::isDone);
-                lab.admin().deleteRecords(Map.of(input, 20L));
+                lab.admin().offsets().deleteRecords(Map.of(input, 20L)).await().all();
             } finally {
                 goesOn.complete(null);
             }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
-import moldau.client.Groups;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.KafkaStreams;
 import moldau.trials.kit.NodeProcess;
 import org.junit.jupiter.api.Tag;
@@ -38,8 +38,9 @@ class CrashTest {
                     total += write(lab);
                     // At least once: only what came since the last commit may be counted again.
                     long written = total;
-                    Lab.until("committed", () -> written <= lab.admin().groups().committed("killed").values().stream()
-                            .mapToLong(Groups.Committed::offset).sum());
+                    Lab.until("committed",
+                            () -> written <= lab.admin().groupOffsets().committed("killed").values().stream()
+                            .mapToLong(Committed::offset).sum());
                     total += write(lab);
                 } finally {
                     process.destroyForcibly().waitFor();

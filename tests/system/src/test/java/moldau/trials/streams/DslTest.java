@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.streams.KafkaStreams;
 import moldau.streams.KeyValue;
 import moldau.streams.StreamsBuilder;
@@ -79,12 +80,12 @@ class DslTest {
             lab.write("in", "1=a b a", "2=b c", "3=a");
             assertEquals(List.of("a=1", "a=2", "a=3", "b=1", "b=2", "c=1"),
                     lab.read("out", 6).stream().sorted().toList());
-            String between = lab.admin().topics().stream().map(each -> each.name())
+            String between = lab.admin().topics().list().stream().map(each -> each.name())
                     .filter(each -> each.endsWith("-repartition")).findFirst().orElseThrow();
-            List<TopicPartition> all = lab.admin().partitions(between);
+            List<TopicPartition> all = lab.admin().topics().partitions(between);
             Lab.until("purged", () -> {
                 lab.write("in", "4=z");
-                return lab.admin().offsets(all, moldau.client.Admin.EARLIEST).values().stream()
+                return lab.admin().offsets().at(all, AdminOffsets.EARLIEST).values().stream()
                         .mapToLong(each -> each).sum() > 0;
             });
         }

@@ -154,8 +154,8 @@ class InstanceLifeTest {
         Lab.untilRunning(started(copying("gone", 1), settings("gone")));
         Lab.untilRunning(grown);
 
-        lab.admin().createPartitions("grown", 3, null);
-        lab.admin().deleteTopic("gone");
+        lab.admin().topics().createPartitions("grown", 3, null);
+        lab.admin().topics().delete("gone");
 
         Lab.until("reading the new partitions", () -> activeTasks(grown) == 3);
         assertInstanceOf(MissingSourceTopicException.class, failure.get(Lab.PATIENCE.toSeconds(), TimeUnit.SECONDS));
@@ -180,7 +180,7 @@ class InstanceLifeTest {
         lab.write(guarantee + "-in-kept", "b=1");
         lab.read(guarantee + "-out", 2);
 
-        lab.admin().deleteTopic(guarantee + "-in-deleted");
+        lab.admin().topics().delete(guarantee + "-in-deleted");
 
         Lab.until("without the topic", () -> failure.isDone() || activeTasks(streams) == 1);
         assertNull(failure.getNow(null));
@@ -209,7 +209,7 @@ class InstanceLifeTest {
         lab.write(name + "-in-new", "k=b");
         assertEquals(List.of("k=a", "k=ab"), lab.read(name + "-out", 2));
 
-        lab.admin().deleteTopic(name + "-in-old");
+        lab.admin().topics().delete(name + "-in-old");
         Lab.until("without the topic", () -> streams.metadataForLocalThreads().stream()
                 .flatMap(each -> each.activeTasks().stream()).anyMatch(each -> each.topicPartitions().size() == 1));
         lab.write(name + "-in-new", "k=c");
@@ -272,7 +272,7 @@ class InstanceLifeTest {
 
         assertTrue(streams.close(Lab.PATIENCE));
 
-        assertEquals(Map.of(), lab.admin().groups().committed("last"));
+        assertEquals(Map.of(), lab.admin().groupOffsets().committed("last"));
         // It was the only instance, so a successor does not wait for it, with or without its state.
         assertEquals(List.of(), lab.admin().groups().participants("last").all());
     }

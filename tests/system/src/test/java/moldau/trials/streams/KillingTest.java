@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import moldau.client.Consumer;
-import moldau.client.Groups;
 import moldau.client.Received;
+import moldau.client.engine.admin.Participants;
 import moldau.streams.engine.group.GroupInstances;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,9 +92,9 @@ class KillingTest {
     /// Whether every task runs, and another instance has its state. The group takes one that was killed for
     /// alive until its session ends, or until it is back.
     private boolean isCopied(Lab lab) {
-        Groups.Participants group = lab.admin().groups().participants("killed");
+        Participants group = lab.admin().groups().participants("killed");
         Set<String> now = new HashSet<>();
-        for (Groups.Participant each : group.all()) now.add(each.clientId());
+        for (Participants.Participant each : group.all()) now.add(each.clientId());
         boolean isNew = group.state().equals("Stable") && now.size() == processes.length && !now.equals(members);
         if (!isNew || GroupInstances.of(group.all()).tasks().size() < TASKS) return false;
         long ready = 0;

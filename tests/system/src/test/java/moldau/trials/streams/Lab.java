@@ -12,14 +12,16 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import moldau.broker.metadata.Format;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
-import moldau.client.Groups;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.KafkaStreams;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
@@ -32,14 +34,14 @@ final class Lab implements AutoCloseable {
     private final Path home;
     private final AutoCloseable node;
     private final String address;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Producer producer;
 
     private Lab(Path home, AutoCloseable node, String address) {
         this.home = home;
         this.node = node;
         this.address = address;
-        this.admin = Admin.open(Map.of("bootstrap.servers", address));
+        this.admin = ClusterAdmin.open(Map.of("bootstrap.servers", address));
         this.producer = Producer.open(Map.of("bootstrap.servers", address, "linger.ms", "0"));
     }
 
@@ -76,7 +78,7 @@ final class Lab implements AutoCloseable {
                 "transaction.state.log.replication.factor", "1", "transaction.state.log.min.isr", "1"));
     }
 
-    Admin admin() {
+    ClusterAdmin admin() {
         return admin;
     }
 
@@ -86,7 +88,7 @@ final class Lab implements AutoCloseable {
 
     void create(String topic, int partitions) {
         // Records of tests are decades old: retention would delete them half a minute after the start.
-        admin.createTopic(new Admin.NewTopic(topic, partitions, (short) 1, Map.of("retention.ms", "-1")), false);
+        admin.topics().create(new TopicSpec(topic, partitions, (short) 1, Map.of("retention.ms", "-1")), false);
     }
 
     /// Writes records `key=value@time`, to the partition of their key.
@@ -129,7 +131,7 @@ final class Lab implements AutoCloseable {
 
     /// All records of a topic of one partition that no transaction wrote to.
     List<String> readAll(String topic) {
-        long end = admin.offsets(admin.partitions(topic), Admin.LATEST).values().iterator().next();
+        long end = admin.offsets().at(admin.topics().partitions(topic), AdminOffsets.LATEST).values().iterator().next();
         return read(topic, (int) end);
     }
 
@@ -153,7 +155,7 @@ final class Lab implements AutoCloseable {
 
     /// Where a group goes on in partition 0 of a topic; -1 if it has committed nothing there.
     long committed(String group, String topic) {
-        Groups.Committed at = admin.groups().committed(group).get(new TopicPartition(topic, 0));
+        Committed at = admin.groupOffsets().committed(group).get(new TopicPartition(topic, 0));
         return at == null ? -1 : at.offset();
     }
 

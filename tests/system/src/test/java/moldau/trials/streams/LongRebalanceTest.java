@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
-import moldau.client.GroupDescription;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.streams.CloseOptions;
 import moldau.streams.CloseOptions.GroupMembershipOperation;
 import moldau.streams.KafkaStreams;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StoreQueryParameters;
 import moldau.streams.StreamsBuilder;
@@ -41,7 +41,7 @@ class MissedTombstonesTest {
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,FAR:PLAINTEXT,CONTROLLER:PLAINTEXT"));
                 var producer = Producer.open(Map.of("bootstrap.servers", lab.address()))) {
             lab.create("in", TASKS);
-            lab.admin().createTopic(new Admin.NewTopic("global", TASKS, (short) 1, EAGER), false);
+            lab.admin().topics().create(new TopicSpec("global", TASKS, (short) 1, EAGER), false);
             try (KafkaStreams staying = start(lab, near); KafkaStreams cutOff = start(lab, network.port())) {
                 Lab.until("each has a task", () -> activeTasks(staying) == 1 && activeTasks(cutOff) == 1);
                 write(producer, "gone", new byte[1]);

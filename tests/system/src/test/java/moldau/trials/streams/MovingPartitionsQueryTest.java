@@ -127,7 +127,8 @@ class MovingPartitionsQueryTest {
     }
 
     private static long committed(String application) {
-        return lab.admin().groups().committed(application).values().stream().mapToLong(each -> each.offset()).sum();
+        return lab.admin().groupOffsets().committed(application).values().stream().mapToLong(each -> each.offset())
+                .sum();
     }
 
     private static void query(KafkaStreams streams, Set<String> wrong) {

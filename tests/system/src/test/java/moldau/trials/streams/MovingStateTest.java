@@ -26,9 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.config.ConfigException;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.CloseOptions;
 import moldau.streams.KafkaStreams;
 import moldau.streams.TaskMetadata;
@@ -268,8 +271,8 @@ class MovingStateTest {
     @Test
     void membersOfAStreamsGroupCopyStateToo() throws Exception {
         write();
-        lab.admin().alterConfigs(Admin.GROUP, "moving",
-                List.of(new Admin.ConfigOp("streams.num.standby.replicas", Admin.ConfigOp.SET, "1")));
+        lab.admin().configs().alter(AdminConfigs.GROUP, "moving",
+                List.of(new ConfigOp("streams.num.standby.replicas", ConfigOp.SET, "1")));
         try (KafkaStreams _ = instance("one", "group.protocol=streams")) {
             mustHaveCountedOnce();
             try (KafkaStreams two = instance("two", "group.protocol=streams")) {
@@ -300,9 +303,10 @@ class MovingStateTest {
             assertEquals(0, replayed.sum(), "records were read instead of a snapshot");
             leave(two);
         }
-        lab.admin().alterConfigs(Admin.TOPIC, CHANGELOG,
-                List.of(new Admin.ConfigOp("delete.retention.ms", Admin.ConfigOp.SET, "1")));
-        Lab.until("set", () -> lab.admin().configs(Admin.TOPIC, CHANGELOG, List.of("delete.retention.ms")).getFirst()
+        lab.admin().configs().alter(AdminConfigs.TOPIC, CHANGELOG,
+                List.of(new ConfigOp("delete.retention.ms", ConfigOp.SET, "1")));
+        Lab.until("set",
+                () -> lab.admin().configs().of(AdminConfigs.TOPIC, CHANGELOG, List.of("delete.retention.ms")).getFirst()
                 .value().equals("1"));
         write();
         try (KafkaStreams _ = instance("three", settings)) {
@@ -317,8 +321,8 @@ class MovingStateTest {
 
     /// Whether the latest snapshots have all of their changelogs, which end with the marker of a transaction.
     private boolean isArchived(SnapshotArchive archive) {
-        var ends = lab.admin().offsets(IntStream.range(0, 4).mapToObj(each -> new TopicPartition(CHANGELOG, each))
-                .toList(), Admin.LATEST);
+        var ends = lab.admin().offsets().at(IntStream.range(0, 4).mapToObj(each -> new TopicPartition(CHANGELOG, each))
+                .toList(), AdminOffsets.LATEST);
         try {
             for (TopicPartition each : ends.keySet()) {
                 List<ArchivedSnapshot> all = archive.of(new TaskId(0, each.partition()));
@@ -338,10 +342,10 @@ class MovingStateTest {
         try (KafkaStreams one = instance("one", "processing.guarantee=at_least_once")) {
             mustHaveCountedOnce();
             // Results may be there before the changelog has all, and what is under way would go to the new one.
-            Lab.until("committed", () -> lab.admin().groups().committed("moving").values().stream()
+            Lab.until("committed", () -> lab.admin().groupOffsets().committed("moving").values().stream()
                     .mapToLong(each -> each.offset()).sum() == KEYS);
-            lab.admin().deleteTopic(CHANGELOG);
-            lab.admin().createTopic(new Admin.NewTopic(CHANGELOG, 4, (short) 1, Map.of()), false);
+            lab.admin().topics().delete(CHANGELOG);
+            lab.admin().topics().create(new TopicSpec(CHANGELOG, 4, (short) 1, Map.of()), false);
             // It grows longer than the one before, so that no offset gives it away.
             lab.write(CHANGELOG, IntStream.range(0, 2 * KEYS).mapToObj(key -> "k" + key + "=\0\0\0\0\0\0\0\7")
                     .toArray(String[]::new));

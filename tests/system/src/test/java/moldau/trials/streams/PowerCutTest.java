@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import moldau.base.os.FileTree;
-import moldau.client.Admin;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.KafkaStreams;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class PowerCutTest {
             disk = mounted;
             lab.create("in", 1);
             lab.create("out", 1);
-            lab.admin().createTopic(new Admin.NewTopic(CHANGELOG, 1, (short) 1, Map.of("cleanup.policy", "compact")),
+            lab.admin().topics().create(new TopicSpec(CHANGELOG, 1, (short) 1, Map.of("cleanup.policy", "compact")),
                     false);
             lab.write(CHANGELOG, IntStream.range(0, KEYS).mapToObj(key -> "k" + key + "=\0\0\0\0\0\0\0\1")
                     .toArray(String[]::new));
@@ -99,7 +100,8 @@ class PowerCutTest {
                 case COMMITTING -> work(1 + random.nextInt(5));
                 case ARCHIVING -> {
                     work(2);
-                    long offset = lab.admin().offsets(List.of(new TopicPartition(CHANGELOG, 0)), Admin.LATEST)
+                    long offset = lab.admin().offsets().at(List.of(new TopicPartition(CHANGELOG, 0)),
+                            AdminOffsets.LATEST)
                             .values().iterator().next();
                     work(1);
                     Lab.until("archived", () -> Tables.archivedOffset(disk.path().resolve("snapshots/cut")) >= offset);

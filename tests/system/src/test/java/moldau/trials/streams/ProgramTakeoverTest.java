@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import moldau.client.engine.admin.AdminOffsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +73,7 @@ class ProgramTakeoverTest {
     /// The last value of each key that still has one.
     private Map<String, String> table(String topic) {
         Map<String, String> table = new TreeMap<>();
-        var end = lab.admin().offsets(lab.admin().partitions(topic), moldau.client.Admin.LATEST);
+        var end = lab.admin().offsets().at(lab.admin().topics().partitions(topic), AdminOffsets.LATEST);
         int count = (int) end.values().stream().mapToLong(Long::longValue).sum();
         for (var each : lab.readRaw(topic, count)) {
             if (each.value() == null) table.remove(Lab.text(each.key()));

@@ -1,5 +1,9 @@
 package moldau.trials.streams;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -7,12 +11,12 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.common.errors.InvalidTopicException;
 import moldau.client.common.errors.RecordTooLargeException;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.UnknownTopicOrPartitionException;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
@@ -28,9 +32,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Results that cannot be written, with a handler that says to go on.
 @Tag("long")
@@ -123,7 +124,7 @@ class RefusedResultsTest {
 
     /// A commit may fall due between the first record and the refused one; none may pass that.
     private static long committedBeforeRefused(String name) {
-        long offset = lab.admin().groups().committed(name).values().stream().mapToLong(Groups.Committed::offset).sum();
+        long offset = lab.admin().groupOffsets().committed(name).values().stream().mapToLong(Committed::offset).sum();
         assertTrue(offset <= 1, "committed up to " + offset);
         return offset;
     }
@@ -165,7 +166,7 @@ class RefusedResultsTest {
 
     @Test
     void exactlyOnceEndsAtARecordThatTheBrokerFindsTooLarge() throws Exception {
-        lab.admin().createTopic(new Admin.NewTopic("narrow", 1, (short) 1, Map.of("max.message.bytes", "2000")), false);
+        lab.admin().topics().create(new TopicSpec("narrow", 1, (short) 1, Map.of("max.message.bytes", "2000")), false);
         start("broker", "narrow", false, EXACTLY_ONCE);
 
         endsBeforeRefusedRecord("broker", RecordTooLargeException.class);

@@ -38,7 +38,8 @@ class RollingTopologyTest {
 
     private static void process(Lab lab, int from, int to) throws InterruptedException {
         Tables.fill(lab, "in", from, to);
-        Lab.until(to + " records are committed", () -> lab.admin().groups().committed("rolled").entrySet().stream()
+        Lab.until(to + " records are committed",
+                () -> lab.admin().groupOffsets().committed("rolled").entrySet().stream()
                 .filter(each -> each.getKey().topic().equals("in")).mapToLong(each -> each.getValue().offset())
                 .sum() == to);
     }

@@ -74,8 +74,8 @@ class SnapshotRightsTest {
         }
         assertEquals(Map.of(), DiskOffsets.of(home.resolve("state-second/app").resolve(TASK.toString()).toFile()));
         // What the first instance relies on, if the second one does not check its own permissions.
-        assertEquals(Map.of(CHANGELOG, Errors.TOPIC_AUTHORIZATION_FAILED), lab.admin().groups()
-                .commitOffsets("app-moldau-snapshot-0_0", Map.of(CHANGELOG, new OffsetAndMetadata(0, "token"))));
+        assertEquals(Map.of(CHANGELOG, Errors.TOPIC_AUTHORIZATION_FAILED), lab.admin().groupOffsets()
+                .commitEach("app-moldau-snapshot-0_0", Map.of(CHANGELOG, new OffsetAndMetadata(0, "token"))));
     }
 
     @Test

@@ -15,10 +15,10 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Murmur2;
 import moldau.client.Producer;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.engine.group.GroupInstances;
 import moldau.streams.processor.TaskId;
 import moldau.trials.kit.JavaCommand;
@@ -69,8 +69,8 @@ class StateBenchmark {
         lab.create("in", PARTITIONS);
         lab.create("out", PARTITIONS);
         String changelog = APPLICATION + "-" + LargeStateProcess.STORE + "-changelog";
-        lab.admin().createTopic(
-                new Admin.NewTopic(changelog, PARTITIONS, (short) 1, Map.of("cleanup.policy", "compact")), false);
+        lab.admin().topics().create(
+                new TopicSpec(changelog, PARTITIONS, (short) 1, Map.of("cleanup.policy", "compact")), false);
         // Large values are zeros, which spares the node's disk; a store keeps them as they are.
         try (Producer producer = Producer.open(Map.of("bootstrap.servers", lab.address(), "batch.size", "500000",
                 "linger.ms", "50", "compression.type", VALUE_BYTES > 200 ? "lz4" : "none"))) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.wire.Errors;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
@@ -55,7 +55,8 @@ class StreamsGroupRightsTest {
         return join(lab.admin(), group, changelog, replicas);
     }
 
-    private static StreamsGroupHeartbeatResponse join(Admin member, String group, String changelog, int replicas) {
+    private static StreamsGroupHeartbeatResponse join(ClusterAdmin member, String group, String changelog,
+            int replicas) {
         var topology = new StreamsGroupHeartbeatRequest.Topology(0, List.of(Subtopology.DEFAULT.withSubtopologyId("0")
                 .withSourceTopics(List.of("in"))
                 .withStateChangelogTopics(List.of(new TopicInfo(changelog, 0, (short) replicas, List.of())))));
@@ -64,7 +65,8 @@ class StreamsGroupRightsTest {
                 .withWarmupTasks(List.of());
         var links = member.links();
         while (true) {
-            var answer = (StreamsGroupHeartbeatResponse) links.await(links.ask(links.coordinator(group), request));
+            var answer = (StreamsGroupHeartbeatResponse) links.await(
+                    links.ask(links.broker(new ClusterAdmin(links).groups().coordinator(group).id()), request));
             if (!Errors.retriable(answer.errorCode())) return answer;
             links.pause();
         }
@@ -78,7 +80,7 @@ class StreamsGroupRightsTest {
         acl("deny", "All --topic hidden");
         assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, join("blind", "hidden", 0).errorCode());
         assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
-                assertThrows(Refused.class, () -> lab.admin().groups().streams().describe("blind")).code());
+                assertThrows(Refused.class, () -> lab.admin().groups().running("blind")).code());
         assertEquals(Errors.STREAMS_INVALID_TOPOLOGY, join("bold", "__consumer_offsets", 0).errorCode());
     }
 
@@ -87,22 +89,22 @@ class StreamsGroupRightsTest {
         acl("allow", "Describe --topic made");
         assertTrue(join("maker", "made",
                 0).status().getFirst().statusDetail().contains("is not authorized to create made"));
-        assertNull(lab.admin().topic("made"));
+        assertNull(lab.admin().topics().find("made"));
         acl("allow", "Create --topic made");
         Lab.until("made", () -> join("maker", "made", 0).status().isEmpty());
-        assertEquals(2, lab.admin().partitions("made").size());
+        assertEquals(2, lab.admin().topics().partitions("made").size());
     }
 
     @Test
     void internalTopicsCountForTheQuotaOfTheMember() throws InterruptedException {
         assertEquals(List.of("Completed updating config for client thrifty."), StreamsProtocolTest.say(lab,
                 "kafka-configs @ --alter --client thrifty --add-config controller_mutation_rate=0.0001"));
-        try (var member = Admin.open(Map.of("bootstrap.servers", lab.address(), "client.id", "thrifty"))) {
+        try (var member = ClusterAdmin.open(Map.of("bootstrap.servers", lab.address(), "client.id", "thrifty"))) {
             Lab.until("made", () -> join(member, "early", "afforded", 0).status().isEmpty());
             Lab.until("told", () -> join(member, "late", "dear", 0).status().toString()
                     .contains("controller_mutation_rate"));
         }
-        assertNull(lab.admin().topic("dear"));
+        assertNull(lab.admin().topics().find("dear"));
     }
 
     @Test

@@ -149,7 +149,7 @@ class StreamsProtocolTest {
         assertEquals(List.of("Deletion of requested streams groups ('new') was successful.",
                 "Deletion of associated internal topics of the streams groups ('new') was successful."),
                 say("kafka-streams-groups @ --delete --group new --delete-all-internal-topics"));
-        assertEquals(List.of("new-in", "new-old-repartition", "new-out"), lab.admin().topics().stream()
+        assertEquals(List.of("new-in", "new-old-repartition", "new-out"), lab.admin().topics().list().stream()
                 .map(each -> each.name()).filter(each -> each.startsWith("new-")).sorted().toList());
     }
 

@@ -8,9 +8,9 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StoreQueryParameters;
 import moldau.streams.StreamsBuilder;
@@ -73,7 +73,7 @@ final class Tables {
     }
 
     static long committed(Lab lab, String application) {
-        return lab.admin().groups().committed(application).values().stream().mapToLong(Groups.Committed::offset).sum();
+        return lab.admin().groupOffsets().committed(application).values().stream().mapToLong(Committed::offset).sum();
     }
 
     /// The last offset that all snapshots of task 0_0 have; -1 if there is none.

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serdes;
 import moldau.client.common.serialization.StringDeserializer;
@@ -50,7 +50,7 @@ class TruncatedLogsTest {
     static Path home;
 
     private static MoldauCluster cluster;
-    private static Admin admin;
+    private static ClusterAdmin admin;
     private static KafkaProducer<String, String> producer;
     private static KafkaStreams idle;
     private static KafkaStreams busy;
@@ -59,7 +59,7 @@ class TruncatedLogsTest {
     @BeforeAll
     static void loseRecords() throws Exception {
         cluster = Moldau.builder().setting("min.insync.replicas", 1).startCluster(3);
-        admin = Admin.open(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", cluster.bootstrapServers()));
         producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()),
                 new StringSerializer(), new StringSerializer());
         Moldau leader = cluster.nodes().get(1);
@@ -137,7 +137,7 @@ class TruncatedLogsTest {
     }
 
     private static void create(String topic, Integer... replicas) {
-        admin.createTopic(CreateTopicsRequest.Topic.DEFAULT.withName(topic).withNumPartitions(-1)
+        admin.topics().create(CreateTopicsRequest.Topic.DEFAULT.withName(topic).withNumPartitions(-1)
                 .withReplicationFactor((short) -1)
                 .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, List.of(replicas))))
                 .withConfigs(List.of(new CreateTopicsRequest.Config("unclean.leader.election.enable", "true"),
@@ -159,7 +159,7 @@ class TruncatedLogsTest {
 
     private static void awaitCommit(String group, long end) throws InterruptedException {
         Lab.until("committed by " + group,
-                () -> admin.groups().committed(group).values().stream().anyMatch(it -> it.offset() == end));
+                () -> admin.groupOffsets().committed(group).values().stream().anyMatch(it -> it.offset() == end));
     }
 
     /// Runs a parallel consumer until it has finished these keys. It fails on all others.

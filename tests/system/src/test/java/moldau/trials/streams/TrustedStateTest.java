@@ -25,8 +25,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import moldau.base.os.LibraryWorld;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.Topology;
@@ -125,7 +127,7 @@ class TrustedStateTest {
         try (KafkaStreams _ = Tables.started(Tables.of("reset", settings), settings)) {
             Lab.until("archived", () -> Tables.archivedOffset(shared.resolve("reset")) == ROWS - 1);
         }
-        lab.admin().groups().commit("reset", Map.of(new TopicPartition("reset", 0), 500L));
+        lab.admin().groupOffsets().commit("reset", Map.of(new TopicPartition("reset", 0), 500L));
         // Neither the directory nor a snapshot may stand in for the records that are to be processed again.
         assertEquals(500, run(Tables.of("reset", settings), settings, ROWS));
     }
@@ -162,8 +164,9 @@ class TrustedStateTest {
     private static void keepTombstones(String topic, Duration time) throws InterruptedException {
         String key = "delete.retention.ms";
         String value = Long.toString(time.toMillis());
-        lab.admin().alterConfigs(Admin.TOPIC, topic, List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
-        Lab.until("set", () -> lab.admin().configs(Admin.TOPIC, topic, List.of(key)).getFirst().value().equals(value));
+        lab.admin().configs().alter(AdminConfigs.TOPIC, topic, List.of(new ConfigOp(key, ConfigOp.SET, value)));
+        Lab.until("set", () -> lab.admin().configs().of(AdminConfigs.TOPIC, topic, List.of(key)).getFirst().value()
+                .equals(value));
     }
 
     @Test
@@ -200,10 +203,10 @@ class TrustedStateTest {
         run(Tables.of("trimmed", settings), settings, ROWS);
         TopicPartition input = new TopicPartition("trimmed", 0);
         Tables.fill(lab, "trimmed", ROWS, ROWS + 10);
-        lab.admin().groups().commit("trimmed", Map.of(input, ROWS + 10L));
+        lab.admin().groupOffsets().commit("trimmed", Map.of(input, ROWS + 10L));
         try (KafkaStreams streams = new KafkaStreams(Tables.of("trimmed", settings), settings)) {
             startPaused(streams);
-            lab.admin().deleteRecords(Map.of(input, ROWS + 7L));
+            lab.admin().offsets().deleteRecords(Map.of(input, ROWS + 7L)).await().all();
             streams.resume();
             Tables.untilHas(streams, 3);
         }
@@ -229,7 +232,7 @@ class TrustedStateTest {
         assertEquals(0, run(global("global"), settings, ROWS));
         corrupt(state("global"));
         assertEquals(ROWS, run(global("global"), settings, ROWS));
-        lab.admin().deleteTopic("global");
+        lab.admin().topics().delete("global");
         lab.create("global", 1);
         Tables.fill(lab, "global", 2 * ROWS, 3 * ROWS + 1);
         assertEquals(ROWS + 1, run(global("global"), settings, ROWS + 1));
@@ -261,7 +264,7 @@ class TrustedStateTest {
 
     @Test
     void aGlobalStoreThatComesBackWithARollbackKeepsItsAge() throws Exception {
-        lab.admin().createTopic(new Admin.NewTopic("shared", 1, (short) 1, Map.of("cleanup.policy", "compact")), false);
+        lab.admin().topics().create(new TopicSpec("shared", 1, (short) 1, Map.of("cleanup.policy", "compact")), false);
         Tables.fill(lab, "shared", 0, ROWS);
         Properties settings = lab.settings("shared", "shared");
         run(global("shared"), settings, ROWS);
@@ -276,7 +279,7 @@ class TrustedStateTest {
         Properties settings = application("anew");
         run(Tables.of("anew", settings), settings, ROWS);
         runRenamed("anew", false, settings);
-        lab.admin().deleteTopic("anew-rows-changelog");
+        lab.admin().topics().delete("anew-rows-changelog");
         lab.create("anew-rows-changelog", 1);
         Tables.fill(lab, "anew-rows-changelog", 2 * ROWS, 3 * ROWS + 1);
         assertEquals(ROWS + 1, rowsAtStart(Tables.of("anew", settings), settings));

@@ -18,13 +18,13 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.WakeupException;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serdes;
 import moldau.client.consumer.NoOffsetForPartitionException;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.errors.LogAndContinueExceptionHandler;
@@ -146,7 +146,8 @@ class UserCodeFailuresTest {
                 assertFalse(program.hasThrown(), "the caches were flushed before the rebalance");
                 second.start();
                 mustBeReported(program, name, Call.DESERIALIZER_IN_CACHE_FLUSH, thrown);
-                Lab.until(name + " has committed both partitions", () -> lab.admin().groups().committed(name).values()
+                Lab.until(name
+                        + " has committed both partitions", () -> lab.admin().groupOffsets().committed(name).values()
                         .stream().filter(each -> each.offset() == 1).count() == 2);
             }
             assertEquals(List.of("a=1", "d=1"), results(name, kind, 2).stream().sorted().toList(), name);
@@ -235,7 +236,7 @@ class UserCodeFailuresTest {
 
     private static Properties settings(String name, String guarantee, int partitions) {
         lab.create(name, partitions);
-        lab.admin().createTopic(new Admin.NewTopic(name + "-out", 1, (short) 1,
+        lab.admin().topics().create(new TopicSpec(name + "-out", 1, (short) 1,
                 Map.of("retention.ms", "-1", "max.message.bytes", "" + FailingProgram.TOO_LARGE_BYTES)), false);
         Properties settings = lab.settings(name, name);
         settings.put("processing.guarantee", guarantee);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import moldau.cli.terminal.Exit;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.RegistryClient;
@@ -258,7 +259,7 @@ class TableStopsTest {
     }
 
     private int register(String type) {
-        try (var client = moldau.client.Admin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
+        try (var client = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
             String schema = """
                     {"type": "record", "name": "R", "fields": [{"name": "n", "type": "%s"}]}""".formatted(type);
             return new RegistryClient(new LocalRegistry(new SchemaStore(() -> client)))

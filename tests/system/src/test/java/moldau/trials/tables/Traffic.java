@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.store.SchemaStore;
@@ -23,7 +24,7 @@ final class Traffic implements AutoCloseable {
 
     private final Random random;
     private final Admin admin;
-    private final moldau.client.Admin registryAdmin;
+    private final ClusterAdmin registryAdmin;
     private final Producer<byte[], byte[]> plain;
     private final List<Transactions> transactional = new ArrayList<>();
 
@@ -34,7 +35,7 @@ final class Traffic implements AutoCloseable {
     Traffic(String brokers, String registryBrokers, long seed) throws Exception {
         random = new Random(seed);
         admin = Admin.create(Map.of("bootstrap.servers", brokers));
-        registryAdmin = moldau.client.Admin.open(Map.of("bootstrap.servers", registryBrokers));
+        registryAdmin = ClusterAdmin.open(Map.of("bootstrap.servers", registryBrokers));
         var registry = new RegistryClient(new LocalRegistry(new SchemaStore(() -> registryAdmin)));
         boolean isProtobufLatest = random.nextBoolean();
         topics = List.of(new TopicHistory("sales", false, new AvroValues(), random, registry),

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -14,6 +13,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.test.ExploredNode;
 
 /// One thread ends a transaction while two close its producer. The record is committed exactly if the commit has said
@@ -70,7 +70,7 @@ public final class TransactionCloses implements Runnable {
             consumer.seek(PARTITION, 0);
             Together.run(() -> {
                 Together.settle();
-                long end = consumer.admin().offsets(List.of(PARTITION), Admin.LATEST).get(PARTITION);
+                long end = consumer.admin().offsets().at(List.of(PARTITION), AdminOffsets.LATEST).get(PARTITION);
                 while (consumer.position(PARTITION) < end) {
                     for (Received each : consumer.poll(Duration.ofMillis(10))) found.add((int) each.value()[0]);
                 }

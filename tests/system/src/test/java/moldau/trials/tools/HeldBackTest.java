@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.client.Admin;
 import moldau.client.common.serialization.StringSerializer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.kit.Await;
@@ -41,15 +42,15 @@ class HeldBackTest {
     Path home;
 
     private NodeProcess node;
-    private Admin admin;
+    private ClusterAdmin admin;
 
     @BeforeEach
     void start() {
         node = NodeProcess.in(home).start(
                 "transaction.state.log.num.partitions=1", "transaction.partition.verification.enable=false",
                 "moldau.warnings.topic=warnings");
-        admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
-        admin.createTopic(new Admin.NewTopic(TOPIC, 2, (short) 1, Map.of()), false);
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrap()));
+        admin.topics().create(new TopicSpec(TOPIC, 2, (short) 1, Map.of()), false);
     }
 
     @AfterEach
@@ -144,7 +145,7 @@ class HeldBackTest {
             builder.begin().append(System.currentTimeMillis() - 60_000, null, "late".getBytes(), List.of());
             Head head = Head.DEFAULT.withTransactional(true)
                     .withProducer(producer.producerId(), producer.producerEpoch(), 0);
-            var topic = new ProduceRequest.Topic(TOPIC, admin.topic(TOPIC).topicId(),
+            var topic = new ProduceRequest.Topic(TOPIC, admin.topics().find(TOPIC).topicId(),
                     List.of(new ProduceRequest.Partition(0, builder.build(head))));
             var request = ProduceRequest.DEFAULT.withTransactionalId("gone").withAcks((short) -1)
                     .withTimeoutMs(10_000).withTopicData(List.of(topic));

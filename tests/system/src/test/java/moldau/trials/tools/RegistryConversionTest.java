@@ -20,9 +20,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.connect.ConverterProperties;
 import moldau.registry.connect.RegistryConversion;
 import moldau.registry.record.RecordEncoder;
@@ -273,9 +274,9 @@ class RegistryConversionTest {
                   "connect.type":"bytes","connect.parameters":{"scale":"0"}}}}""", List.of(), null, null),
                 false, Map.of()).id();
         byte[] stored = SchemaMark.before(id, "{\"a\":7}".getBytes(StandardCharsets.UTF_8));
-        try (Admin admin = Admin.open(server.clientSettings());
+        try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings());
                 Producer producer = Producer.open(server.clientSettings())) {
-            admin.createTopic(new Admin.NewTopic("spelled", 1, (short) 1, Map.of()), false);
+            admin.topics().create(new TopicSpec("spelled", 1, (short) 1, Map.of()), false);
             producer.send(Event.of("spelled", stored, stored)).join();
         }
         Path worker = Files.writeString(directory.resolve("worker"), "bootstrap.servers=" + server.bootstrapServers());

@@ -15,11 +15,13 @@ import moldau.broker.metadata.Format;
 import moldau.cli.Main;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
+import moldau.client.engine.stored.TimeLookup;
 import moldau.client.net.Wait;
 import moldau.status.OffsetPlan;
 import moldau.trials.kit.FreePort;
@@ -45,16 +47,16 @@ class SearchInApacheTest {
                         .with("controller.quorum.voters", "1@127.0.0.1:" + ports[1])
                         .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                         .with("allow.everyone.if.no.acl.found", "true").start();
-                Admin admin = Admin.open(Map.of("bootstrap.servers", apache.bootstrap()))) {
-            admin.createTopic(new Admin.NewTopic("events", 1, (short) 1, Map.of("segment.bytes", "1048576")), false);
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", apache.bootstrap()))) {
+            admin.topics().create(new TopicSpec("events", 1, (short) 1, Map.of("segment.bytes", "1048576")), false);
             try (Producer producer = Producer.open(Map.of("bootstrap.servers", apache.bootstrap()))) {
                 for (long timeMs : List.of(nowMs + 1_000, nowMs - 60_000, nowMs)) {
                     producer.send(new Event("events", 0, timeMs, null, VALUE, List.of()));
                     producer.flush();
                 }
             }
-            admin.deleteRecords(Map.of(EVENTS, 1L));
-            assertEquals(Map.of(EVENTS, -1L), admin.offsets(List.of(EVENTS), nowMs), "the broker misses offset 2");
+            admin.offsets().deleteRecords(Map.of(EVENTS, 1L)).await().all();
+            assertEquals(Map.of(EVENTS, -1L), admin.offsets().at(List.of(EVENTS), nowMs), "the broker misses offset 2");
 
             String where = "_timestamp >= '" + Instant.ofEpochMilli(nowMs) + "'";
             assertEquals(List.of("2"),
@@ -73,9 +75,9 @@ class SearchInApacheTest {
 
             allowOnlyDeleting(apache);
             run(Exit.FAILED, apache, "topic", "trim", "events", "--before", "@" + nowMs, "--yes");
-            assertEquals(Map.of(EVENTS, 1L), admin.offsets(List.of(EVENTS), Admin.EARLIEST));
+            assertEquals(Map.of(EVENTS, 1L), admin.offsets().at(List.of(EVENTS), AdminOffsets.EARLIEST));
             run(apache, "topic", "trim", "events", "--before", "@" + (nowMs + 1_001), "--yes");
-            assertEquals(Map.of(EVENTS, 3L), admin.offsets(List.of(EVENTS), Admin.EARLIEST));
+            assertEquals(Map.of(EVENTS, 3L), admin.offsets().at(List.of(EVENTS), AdminOffsets.EARLIEST));
         }
     }
 

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.stored.TimeLookup;
 import moldau.client.net.Wait;
 import moldau.test.Moldau;
 import moldau.test.OrderedFault;
@@ -27,7 +27,7 @@ class TimeLookupTest {
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
 
     private final Moldau broker = Moldau.builder().topic("events", 1).setting("log.retention.ms", -1).start();
-    private final Admin admin = Admin.open(Map.of("bootstrap.servers", broker.bootstrapServers()));
+    private final ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", broker.bootstrapServers()));
 
     @BeforeEach
     void write() {
@@ -63,7 +63,7 @@ class TimeLookupTest {
         OrderedFault refused = broker.refuse(RequestKind.FETCH, "NOT_LEADER_OR_FOLLOWER");
         var found = CompletableFuture.supplyAsync(() -> TimeLookup.firstOffsetByReading(admin, EVENTS, 2_000, 3));
         awaitHit(refused);
-        admin.deleteRecords(Map.of(EVENTS, 1L));
+        admin.offsets().deleteRecords(Map.of(EVENTS, 1L)).await().all();
         refused.close();
 
         assertEquals(2, found.join());

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.ByteArraySerializer;
@@ -29,20 +29,20 @@ record ClusterContents(Path home, int count) {
         CommandRun.succeeded(home, "apply", home.resolve("first.yaml").toString(), "-b", cluster.near);
         cluster.awaitMetadata();
         produce(cluster.near);
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", cluster.near))) {
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", cluster.near))) {
             var everywhere = new TreeMap<TopicPartition, Long>();
             for (int i = 0; i < count; i++) {
                 Map<TopicPartition, Long> start = Map.of(new TopicPartition("topic-" + i, 0), 0L);
-                admin.groups().commit("group-" + i, start);
-                assertEquals(Map.of(), admin.groups().shares().alterOffsets("queue-" + i, start));
+                admin.groupOffsets().commit("group-" + i, start);
+                assertEquals(Map.of(), admin.shareOffsets().alter("queue-" + i, start));
                 joinAndLeave(admin, "app-" + i, "topic-" + i);
-                admin.groups().commit("app-" + i, start);
-                admin.transactions().terminate("txn-" + i);
+                admin.groupOffsets().commit("app-" + i, start);
+                admin.transactions().fence("txn-" + i);
                 everywhere.putAll(start);
                 everywhere.put(new TopicPartition("wide", i), 0L);
             }
-            for (String each : List.of("wide", "large", "huge")) admin.groups().commit(each, everywhere);
-            assertEquals(Map.of(), admin.groups().shares().alterOffsets("wide-queue", everywhere));
+            for (String each : List.of("wide", "large", "huge")) admin.groupOffsets().commit(each, everywhere);
+            assertEquals(Map.of(), admin.shareOffsets().alter("wide-queue", everywhere));
         }
     }
 
@@ -60,7 +60,7 @@ record ClusterContents(Path home, int count) {
     }
 
     /// Leaves an empty streams group that knows its topology.
-    private static void joinAndLeave(Admin admin, String group, String input) {
+    private static void joinAndLeave(ClusterAdmin admin, String group, String input) {
         var changelog = StreamsGroupHeartbeatRequest.TopicInfo.DEFAULT.withName(group + "-store-changelog");
         var subtopology = StreamsGroupHeartbeatRequest.Subtopology.DEFAULT.withSubtopologyId("0")
                 .withSourceTopics(List.of(input)).withStateChangelogTopics(List.of(changelog));
@@ -69,10 +69,11 @@ record ClusterContents(Path home, int count) {
                 .withStandbyTasks(List.of()).withWarmupTasks(List.of())
                 .withTopology(new StreamsGroupHeartbeatRequest.Topology(0, List.of(subtopology)));
         // This waits until the coordinator has loaded.
-        admin.groups().committed(group);
+        admin.groupOffsets().committed(group);
         Links links = admin.links();
         for (var each : List.of(join, member.withMemberEpoch(-1))) {
-            var answer = (StreamsGroupHeartbeatResponse) links.await(links.ask(links.coordinator(group), each));
+            var answer = (StreamsGroupHeartbeatResponse) links.await(
+                    links.ask(links.broker(new ClusterAdmin(links).groups().coordinator(group).id()), each));
             Refused.check(answer.errorCode(), group, answer.errorMessage());
         }
     }

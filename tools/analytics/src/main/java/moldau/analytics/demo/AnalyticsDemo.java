@@ -21,7 +21,8 @@ import moldau.analytics.report.Funnel;
 import moldau.analytics.service.AnalyticsTopics;
 import moldau.analytics.service.Counting;
 import moldau.analytics.service.Dashboard;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.NodeMemory;
@@ -59,11 +60,11 @@ public final class AnalyticsDemo implements AutoCloseable {
     private AnalyticsDemo(Options options) throws IOException {
         boolean isNew;
         long sentBefore;
-        try (Admin admin = Admin.open(options.connection)) {
+        try (ClusterAdmin admin = ClusterAdmin.open(options.connection)) {
             EarlierDemo.takeOver(admin);
             isNew = TOPICS.create(admin, null);
-            sentBefore = isNew ? 0 : admin.offsets(admin.partitions(TOPICS.events()), Admin.LATEST).values().stream()
-                    .mapToLong(Long::longValue).sum();
+            sentBefore = isNew ? 0 : admin.offsets().at(admin.topics().partitions(TOPICS.events()), AdminOffsets.LATEST)
+                    .values().stream().mapToLong(Long::longValue).sum();
         }
         Duration shopRetention = options.rate == 0 ? RETENTION
                 : Duration.ofSeconds(Math.min(SHOP_VIEWS_MAX / options.rate, TimeUnit.HOURS.toSeconds(2)));

@@ -2,7 +2,7 @@ package moldau.analytics.demo;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
@@ -22,18 +22,18 @@ final class EarlierDemo {
 
     private EarlierDemo() {}
 
-    static void takeOver(Admin admin) {
-        List<String> existing = admin.topics().stream().map(MetadataResponse.Topic::name).toList();
+    static void takeOver(ClusterAdmin admin) {
+        List<String> existing = admin.topics().list().stream().map(MetadataResponse.Topic::name).toList();
         List<String> obsolete = INTERNAL_TOPICS.stream().map(name -> APPLICATION + "-" + name)
                 .filter(existing::contains).toList();
         if (obsolete.isEmpty()) return;
         // The topics are deleted last, so that the next start repeats an interrupted cleanup.
         deleteGroup(admin);
-        obsolete.forEach(admin::deleteTopic);
+        obsolete.forEach(admin.topics()::delete);
     }
 
-    private static void deleteGroup(Admin admin) {
-        Wait wait = Wait.on(admin.links()).upTo(TimeUnit.SECONDS.toMillis(WAIT_SECONDS_MAX)).every(1_000);
+    private static void deleteGroup(ClusterAdmin admin) {
+        Wait wait = admin.waiting().upTo(TimeUnit.SECONDS.toMillis(WAIT_SECONDS_MAX)).every(1_000);
         while (true) {
             try {
                 admin.groups().delete(APPLICATION);

@@ -6,11 +6,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// Reads the compacted topic that holds how far each log has been imported.
 final class LogPositions {
@@ -23,11 +24,11 @@ final class LogPositions {
     static Map<String, LogCheckpoint.Mark> read(LogImport.Target target, String prefix) {
         var settings = new HashMap<>(target.connection());
         settings.putAll(Map.of("isolation.level", "read_committed", "fetch.max.wait.ms", "50"));
-        try (Consumer consumer = Consumer.open(settings); Admin admin = Admin.open(target.connection())) {
+        try (Consumer consumer = Consumer.open(settings); ClusterAdmin admin = ClusterAdmin.open(target.connection())) {
             var partition = new TopicPartition(target.positions(), 0);
             // This reads to the high watermark, because our position may have been committed after another import's
             // open transaction.
-            long end = admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+            long end = admin.offsets().at(List.of(partition), AdminOffsets.LATEST).get(partition);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long deadline = System.nanoTime() + PATIENCE.toNanos();

@@ -14,7 +14,7 @@ import moldau.analytics.collect.RequestLimit;
 import moldau.analytics.logs.LogFollower;
 import moldau.analytics.logs.LogImport;
 import moldau.analytics.report.Funnel;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.http.HttpListener;
 import moldau.http.Refusal;
 import moldau.http.Routes;
@@ -57,7 +57,7 @@ public final class AnalyticsService implements AutoCloseable {
 
     private void startParts(AnalyticsSettings settings, Serving serving) throws IOException {
         Anonymizer anonymizer = settings.anonymizer();
-        try (Admin admin = Admin.open(settings.connection())) {
+        try (ClusterAdmin admin = ClusterAdmin.open(settings.connection())) {
             settings.topics().create(admin, settings.retention());
             if (!serving.followed.isEmpty()) settings.topics().createLogPositions(admin);
         }

@@ -2,8 +2,9 @@ package moldau.analytics.service;
 
 import java.time.Duration;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.wire.Errors;
 
 /// The names under which one installation keeps its data in a cluster.
@@ -30,20 +31,20 @@ public record AnalyticsTopics(String application, String events) {
     ///
     /// @param retention of the input topic, from which the stores can be computed again; null for the broker's default
     /// @return whether the input topic is new
-    public boolean create(Admin admin, Duration retention) {
+    public boolean create(ClusterAdmin admin, Duration retention) {
         create(admin, deadLetters(), 1, Map.of());
         return create(admin, events, PARTITIONS,
                 retention == null ? Map.of() : Map.of("retention.ms", Long.toString(retention.toMillis())));
     }
 
-    public void createLogPositions(Admin admin) {
+    public void createLogPositions(ClusterAdmin admin) {
         // A followed log commits every second. Small segments let compaction keep the topic short.
         create(admin, logPositions(), 1, Map.of("cleanup.policy", "compact", "segment.bytes", "4194304"));
     }
 
-    private static boolean create(Admin admin, String topic, int partitions, Map<String, String> settings) {
+    private static boolean create(ClusterAdmin admin, String topic, int partitions, Map<String, String> settings) {
         try {
-            admin.createTopic(new Admin.NewTopic(topic, partitions, BROKER_DEFAULT, settings), false);
+            admin.topics().create(new TopicSpec(topic, partitions, BROKER_DEFAULT, settings), false);
             return true;
         } catch (Refused e) {
             // A principal that may not create topics can still use those that an administrator has created.
@@ -53,7 +54,7 @@ public record AnalyticsTopics(String application, String events) {
         }
     }
 
-    private static boolean exists(Admin admin, String topic) {
-        return admin.topics().stream().anyMatch(each -> topic.equals(each.name()));
+    private static boolean exists(ClusterAdmin admin, String topic) {
+        return admin.topics().list().stream().anyMatch(each -> topic.equals(each.name()));
     }
 }

@@ -14,11 +14,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import moldau.analytics.count.SiteAnalytics;
 import moldau.analytics.count.StoreQueries;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.errors.RetriableException;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsConfig;
 import moldau.streams.errors.InvalidStateStoreException;
@@ -39,7 +40,7 @@ public final class Counting implements AutoCloseable {
     private final AnalyticsTopics topics;
     private final KafkaStreams streams;
     private final StoreQueries stores;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     /// Two threads, because the one that asks the cluster can block for a long time.
     private final ScheduledExecutorService watch =
             Executors.newScheduledThreadPool(2, Thread.ofPlatform().daemon().name("analytics-watch-", 1).factory());
@@ -64,7 +65,7 @@ public final class Counting implements AutoCloseable {
         streams = new KafkaStreams(program.topology(), settings);
         streams.setUncaughtExceptionHandler(this::onFailure);
         stores = new StoreQueries(program, streams);
-        admin = Admin.open(connection);
+        admin = ClusterAdmin.open(connection);
     }
 
     public void start() {
@@ -111,10 +112,11 @@ public final class Counting implements AutoCloseable {
 
     private void measureBacklog() {
         try {
-            var committed = admin.groups().committed(topics.application());
+            var committed = admin.groupOffsets().committed(topics.application());
             long waiting = 0;
-            for (var end : admin.offsets(admin.partitions(topics.events()), Admin.LATEST).entrySet()) {
-                Groups.Committed done = committed.get(end.getKey());
+            for (var end : admin.offsets().at(admin.topics().partitions(topics.events()), AdminOffsets.LATEST)
+                    .entrySet()) {
+                Committed done = committed.get(end.getKey());
                 waiting += Math.max(0, end.getValue() - (done == null ? 0 : done.offset()));
             }
             backlog = waiting;

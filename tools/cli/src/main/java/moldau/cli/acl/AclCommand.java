@@ -17,7 +17,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.access.AclSubject;
 import moldau.state.access.Authorizer;
 import moldau.state.access.UserGroups;
@@ -56,7 +56,7 @@ public final class AclCommand {
         if (given == null) return Exit.OK;
         String user = given.word("");
         return Session.run(terminal, given, null, cluster -> {
-            List<Acl> rules = Rules.find(cluster.admin().links(), Rules.ALL).stream()
+            List<Acl> rules = Rules.find(cluster.admin(), Rules.ALL).stream()
                     .filter(acl -> user.isEmpty() || PrincipalName.isMeant(acl.principal(), user)).toList();
             var table = new Table("WHO", "MAY", "WHAT", "NAME", "FROM");
             for (Acl each : rules) {
@@ -90,13 +90,13 @@ public final class AclCommand {
         List<Acl> rules = rules(given, host);
         return Session.run(terminal, given, null, cluster -> {
             checkCanMatch(terminal, cluster.admin(), rules.getFirst());
-            Rules.add(cluster.admin().links(), rules);
+            Rules.add(cluster.admin(), rules);
             for (Acl each : rules) terminal.out().println(Rules.text(each));
             return Exit.OK;
         });
     }
 
-    private static void checkCanMatch(Terminal terminal, Admin admin, Acl acl) {
+    private static void checkCanMatch(Terminal terminal, ClusterAdmin admin, Acl acl) {
         AclFlaws.of(admin).find(acl.principal(), acl.host()).ifPresent(flaw -> {
             if (flaw.isCertain()) throw Failure.usage(flaw.text());
             terminal.err().println("warning " + flaw.text());
@@ -113,8 +113,8 @@ public final class AclCommand {
         List<Acl> rules = Stream.of(typed, Addresses.forAcl(typed)).distinct()
                 .flatMap(host -> rules(given, host).stream()).toList();
         return Session.run(terminal, given, null, cluster -> {
-            var links = cluster.admin().links();
-            int count = Rules.remove(links, rules.stream().map(Rules::only).toList());
+            var admin = cluster.admin();
+            int count = Rules.remove(admin, rules.stream().map(Rules::only).toList());
             if (count == 0) {
                 throw Failure.of(Exit.NOT_FOUND, "", "no such ACL exists").hint("list them", "moldau acl ls");
             }
@@ -134,7 +134,7 @@ public final class AclCommand {
                 UserGroups.of(given.all("--member-of").stream().map(AclCommand::group).toList()));
         return Session.run(terminal, given, null, cluster -> {
             checkCanMatch(terminal, cluster.admin(), asked.getFirst());
-            var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin().links(), Rules.ALL)), Set.of(), false);
+            var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin(), Rules.ALL)), Set.of(), false);
             boolean mayAll = true;
             for (Acl each : asked) {
                 Verdict verdict = authorizer.decide(subject, AclOperation.of(each.operation()),

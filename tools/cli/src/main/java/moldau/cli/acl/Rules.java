@@ -1,10 +1,10 @@
 package moldau.cli.acl;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import moldau.client.Refused;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AclRow;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.AclFilter;
 import moldau.wire.Errors;
@@ -12,12 +12,6 @@ import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.ResourceType;
-import moldau.wire.message.CreateAclsRequest;
-import moldau.wire.message.CreateAclsResponse;
-import moldau.wire.message.DeleteAclsRequest;
-import moldau.wire.message.DeleteAclsResponse;
-import moldau.wire.message.DescribeAclsRequest;
-import moldau.wire.message.DescribeAclsResponse;
 
 /// Describes, creates, deletes and formats the ACLs of a cluster.
 public final class Rules {
@@ -27,69 +21,37 @@ public final class Rules {
 
     private Rules() {}
 
-    public static List<Acl> find(Links links, AclFilter filter) {
-        return listed(links.askAny(request(filter), DescribeAclsResponse.class));
+    public static List<Acl> find(ClusterAdmin admin, AclFilter filter) {
+        return acls(admin.acls().describe(row(filter)));
     }
 
-    public static DescribeAclsRequest request(AclFilter filter) {
-        return DescribeAclsRequest.DEFAULT
-                .withResourceTypeFilter(filter.resourceType().code()).withResourceNameFilter(filter.resourceName())
-                .withPatternTypeFilter(filter.patternType().code()).withPrincipalFilter(filter.principal())
-                .withHostFilter(filter.host()).withOperation(filter.operation().code())
-                .withPermissionType(filter.permission().code());
+    public static List<Acl> acls(List<AclRow> rows) {
+        return rows.stream().map(it -> new Acl(it.resourceType(), it.resourceName(), it.patternType(), it.principal(),
+                it.host(), it.operation(), it.permissionType())).toList();
     }
 
-    /// @throws Refused if the response is an error
-    public static List<Acl> listed(DescribeAclsResponse answer) {
-        check(answer.errorCode(), "ACLs", answer.errorMessage());
-        var found = new ArrayList<Acl>();
-        for (var resource : answer.resources()) {
-            for (var each : resource.acls()) {
-                found.add(new Acl(resource.resourceType(), resource.resourceName(), resource.patternType(),
-                        each.principal(), each.host(), each.operation(), each.permissionType()));
-            }
-        }
-        return found;
+    private static AclRow row(AclFilter filter) {
+        return new AclRow(filter.resourceType().code(), filter.resourceName(), filter.patternType().code(),
+                filter.principal(), filter.host(), filter.operation().code(), filter.permission().code());
     }
 
     /// Whether nodes have an authorizer: without one everybody may do everything.
-    public static boolean areObeyed(Links links) {
+    public static boolean areObeyed(ClusterAdmin admin) {
         try {
-            find(links, ALL);
+            find(admin, ALL);
             return true;
         } catch (Refused refused) {
             return refused.code() != Errors.SECURITY_DISABLED;
         }
     }
 
-    public static void add(Links links, List<Acl> rules) {
-        var answer = links.askAny(CreateAclsRequest.DEFAULT.withCreations(rules.stream()
-                .map(acl -> new CreateAclsRequest.Creation(acl.resourceType(), acl.resourceName(),
-                        acl.patternType(), acl.principal(), acl.host(), acl.operation(), acl.permissionType()))
-                .toList()), CreateAclsResponse.class);
-        for (int i = 0; i < rules.size(); i++) {
-            var each = answer.results().get(i);
-            check(each.errorCode(), "the ACL " + text(rules.get(i)), each.errorMessage());
-        }
+    public static void add(ClusterAdmin admin, List<Acl> rules) {
+        admin.acls().create(rules, acl -> row(only(acl))).naming(acl -> "the ACL " + text(acl)).await().all();
     }
 
     /// Deletes the ACLs that match the filters, and returns how many were deleted.
-    public static int remove(Links links, List<AclFilter> filters) {
-        var answer = links.askAny(DeleteAclsRequest.DEFAULT.withFilters(filters.stream()
-                .map(filter -> new DeleteAclsRequest.Filter(filter.resourceType().code(), filter.resourceName(),
-                        filter.patternType().code(), filter.principal(), filter.host(), filter.operation().code(),
-                        filter.permission().code()))
-                .toList()), DeleteAclsResponse.class);
-        int count = 0;
-        for (var each : answer.filterResults()) {
-            check(each.errorCode(), "ACLs", each.errorMessage());
-            count += each.matchingAcls().size();
-        }
-        return count;
-    }
-
-    private static void check(short code, String subject, String words) {
-        if (code != Errors.NONE) throw new Refused(code, subject, words);
+    public static int remove(ClusterAdmin admin, List<AclFilter> filters) {
+        return admin.acls().delete(filters, Rules::row).await().all().values().stream().mapToInt(List::size).sum();
     }
 
     /// The filter that finds this rule and no other.

@@ -21,7 +21,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 
 /// `moldau analytics --site example.com` runs the service. With `--import`, it reads access logs and exits.
@@ -29,7 +29,7 @@ public final class AnalyticsCommand {
     private static final String CODE = "M-2141 ANALYTICS_FAILED";
 
     private interface Task {
-        int run(Admin admin) throws IOException;
+        int run(ClusterAdmin admin) throws IOException;
     }
 
     private AnalyticsCommand() {}
@@ -84,7 +84,7 @@ public final class AnalyticsCommand {
         return Session.run(client.remove("bootstrap.servers"), client, cluster -> {
             try {
                 // Fail fast if the cluster is unreachable, because the service's own clients would keep retrying.
-                cluster.admin().describeCluster();
+                cluster.admin().nodes().describe();
                 return task.run(cluster.admin());
             } catch (IOException e) {
                 throw failure(e);
@@ -118,7 +118,7 @@ public final class AnalyticsCommand {
         return Exit.OK;
     }
 
-    private static int importLogs(Terminal terminal, AnalyticsSettings settings, Admin admin,
+    private static int importLogs(Terminal terminal, AnalyticsSettings settings, ClusterAdmin admin,
             List<LogImport.Source> logs) throws IOException {
         LogImport.Target target = settings.logTarget(settings.anonymizer());
         settings.topics().create(admin, settings.retention());

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import moldau.cli.acl.Rules;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.json.PlainJson;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.HostRange;
@@ -101,10 +101,10 @@ final class AclSection implements FileSection {
     @Override
     public List<PlannedChange> plan(PlanDraft draft) {
         TargetCluster cluster = draft.cluster;
-        Links links = cluster.admin().links();
+        ClusterAdmin admin = cluster.admin();
         Set<Acl> existing = read(cluster);
         List<Acl> missing = acls.keySet().stream().filter(each -> !existing.contains(each)).toList();
-        if (!missing.isEmpty() && !Rules.areObeyed(links)) {
+        if (!missing.isEmpty() && !Rules.areObeyed(admin)) {
             throw section.problem("the cluster takes no ACLs, because its nodes have no authorizer.class.name");
         }
         var flaws = new AclFlaws(draft::brokerSettings);
@@ -124,8 +124,8 @@ final class AclSection implements FileSection {
         surplus.forEach(after::remove);
         draft.acls = new PlanDraft.AclChange(section, existing, after);
         // New ACLs come first, so that a client whose ACL is replaced is never without one.
-        return Stream.concat(steps("+", missing, some -> Rules.add(links, some)),
-                        steps("-", surplus, some -> Rules.remove(links, some.stream().map(Rules::only).toList())))
+        return Stream.concat(steps("+", missing, some -> Rules.add(admin, some)),
+                        steps("-", surplus, some -> Rules.remove(admin, some.stream().map(Rules::only).toList())))
                 .map(each -> each.checkedBy(draft::checkMayAlter)).toList();
     }
 

@@ -8,7 +8,7 @@ import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.RegistryClient;
@@ -67,14 +67,16 @@ public final class ApplyAtStart {
     private void applyWithRetries(ClusterClients clients, int brokers, StartupFile state) {
         var registry = new RegistryClient(new LocalRegistry(new SchemaStore(clients::admin)));
         var cluster = new TargetCluster(clients, registry, TargetCluster.once(LOG::warn));
-        Links links = clients.admin().links();
-        Wait forBrokers = Wait.on(links).upTo(BROKERS_WAIT.toMillis()).every(FIRST_PAUSE_MS);
-        Wait retries = Wait.on(links).every(FIRST_PAUSE_MS).doublingTo(LONGEST_PAUSE_MS);
+        ClusterAdmin admin = clients.admin();
+        Wait forBrokers = admin.waiting().upTo(BROKERS_WAIT.toMillis()).every(FIRST_PAUSE_MS);
+        Wait retries = admin.waiting().every(FIRST_PAUSE_MS).doublingTo(LONGEST_PAUSE_MS);
         while (true) {
             try {
                 // A supervisor may start the other brokers only when this one is ready.
-                if (retries.pauses() > 0 || links.brokers().size() < brokers) state.setBeingApplied(false);
-                awaitBrokers(links, brokers, forBrokers);
+                if (retries.pauses() > 0 || admin.nodes().addresses().values().size() < brokers) {
+                    state.setBeingApplied(false);
+                }
+                awaitBrokers(admin, brokers, forBrokers);
                 LOG.info("Applied {}: {}", file.name(), new ApplyRun(file, cluster, Set.of(), LOG::info).run());
                 return;
             } catch (RuntimeException e) {
@@ -85,10 +87,10 @@ public final class ApplyAtStart {
         }
     }
 
-    private void awaitBrokers(Links links, int count, Wait wait) {
-        if (wait.isOver() || links.brokers().size() >= count) return;
+    private void awaitBrokers(ClusterAdmin admin, int count, Wait wait) {
+        if (wait.isOver() || admin.nodes().addresses().values().size() >= count) return;
         LOG.info("Waiting up to {} s for {} brokers (offsets.topic.replication.factor) before applying {}",
                 BROKERS_WAIT.toSeconds(), count, file.name());
-        wait.until(() -> links.brokers().size() >= count);
+        wait.until(() -> admin.nodes().addresses().values().size() >= count);
     }
 }

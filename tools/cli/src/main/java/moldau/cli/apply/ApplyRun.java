@@ -10,7 +10,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.registry.rule.RegistryError;
 
@@ -33,14 +33,14 @@ final class ApplyRun {
     private final TargetCluster cluster;
     private final Set<Choice> choices;
     private final Consumer<String> out;
-    private final Links links;
+    private final ClusterAdmin admin;
 
     ApplyRun(ClusterFile file, TargetCluster cluster, Set<Choice> choices, Consumer<String> out) {
         this.file = file;
         this.cluster = cluster;
         this.choices = choices;
         this.out = out;
-        this.links = cluster.admin().links();
+        this.admin = cluster.admin();
     }
 
     /// @return a line that sums up the run
@@ -67,7 +67,7 @@ final class ApplyRun {
     }
 
     private Validated validatedPlan() {
-        Wait wait = Wait.on(links).upTo(PROPAGATION_MS);
+        Wait wait = admin.waiting().upTo(PROPAGATION_MS);
         while (true) {
             try {
                 PlanDraft draft = newDraft();
@@ -122,7 +122,7 @@ final class ApplyRun {
 
     /// Retries the action while it is throttled. A file with many topics can exceed the controller mutation quota.
     private void withinQuota(Runnable action) {
-        Wait wait = Wait.on(links).upTo(links.timeoutMs());
+        Wait wait = admin.waiting().upTo(admin.timeoutMs());
         while (true) {
             try {
                 action.run();
@@ -135,7 +135,7 @@ final class ApplyRun {
     }
 
     private void verify() {
-        Wait wait = Wait.on(links).upTo(PROPAGATION_MS);
+        Wait wait = admin.waiting().upTo(PROPAGATION_MS);
         while (true) {
             Failure failure;
             try {

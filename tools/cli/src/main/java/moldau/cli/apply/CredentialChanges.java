@@ -6,23 +6,22 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.settings.Secret;
-import moldau.client.Admin;
 import moldau.client.engine.admin.BulkCall;
-import moldau.client.engine.admin.BulkUsers;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.CredentialChange;
 import moldau.wire.ScramMechanism;
-import moldau.wire.message.AlterUserScramCredentialsRequest;
 
 /// Batches changes of SCRAM credentials. A request may name a user only once, so each mechanism has its own batches.
 final class CredentialChanges {
     /// Hashing a password is slow, so it is left until the step is carried out.
-    private interface Change extends Supplier<AlterUserScramCredentialsRequest> {}
+    private interface Change extends Supplier<CredentialChange> {}
 
     private final Map<ScramMechanism, ChangeBatch<String, Change, Void>> upsertions = new TreeMap<>();
     private final Map<ScramMechanism, ChangeBatch<String, Change, Void>> removals = new TreeMap<>();
 
-    CredentialChanges(Admin admin) {
+    CredentialChanges(ClusterAdmin admin) {
         Function<Map<String, Change>, BulkCall<String, Void>> call = changes ->
-                new BulkUsers(admin.links()).alterCredentials(changes.keySet(), user -> changes.get(user).get());
+                admin.users().alter(changes.keySet(), user -> changes.get(user).get());
         for (ScramMechanism each : ScramMechanism.values()) {
             upsertions.put(each, ChangeBatch.unvalidated(call, _ -> true));
             // A user who changes to another mechanism is never without a credential.
@@ -33,11 +32,11 @@ final class CredentialChanges {
 
     PlannedChange set(PlanDraft.Credential it, String line, int iterations, Secret password) {
         return upsertions.get(it.mechanism()).add(it.at(), List.of(line), it.user(),
-                () -> BulkUsers.upsertion(it.user(), it.mechanism(), iterations, password));
+                () -> CredentialChange.set(it.user(), it.mechanism(), iterations, password));
     }
 
     PlannedChange remove(PlanDraft.Credential it, String line) {
         return removals.get(it.mechanism())
-                .add(it.at(), List.of(line), it.user(), () -> BulkUsers.deletion(it.user(), it.mechanism()));
+                .add(it.at(), List.of(line), it.user(), () -> CredentialChange.remove(it.user(), it.mechanism()));
     }
 }

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import moldau.backup.BackupFailure;
 import moldau.backup.Inventory;
 import moldau.broker.config.ConfigSource;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.registry.json.PlainJson;
 import moldau.wire.inventory.CarriedSettings;
@@ -74,8 +74,9 @@ final class GroupSection implements FileSection {
         return found;
     }
 
-    private static KeyedResults<String, Map<String, String>> ownSettings(Admin admin, Collection<String> groups) {
-        return new BulkConfigs(admin.links()).describe(Admin.GROUP, groups, null).map((_, all) -> own(all)).await();
+    private static KeyedResults<String, Map<String, String>> ownSettings(ClusterAdmin admin,
+            Collection<String> groups) {
+        return admin.configs().describe(AdminConfigs.GROUP, groups, null).map((_, all) -> own(all)).await();
     }
 
     private static Map<String, String> own(List<DescribeConfigsResponse.Config> configs) {
@@ -86,7 +87,7 @@ final class GroupSection implements FileSection {
 
     private static List<String> configuredNames(TargetCluster cluster) {
         return cluster.unlessDenied("groups that have never had a member cannot be listed",
-                () -> cluster.admin().configured(Admin.GROUP)).orElseGet(() -> activeNames(cluster));
+                () -> cluster.admin().configs().configured(AdminConfigs.GROUP)).orElseGet(() -> activeNames(cluster));
     }
 
     private static List<String> activeNames(TargetCluster cluster) {

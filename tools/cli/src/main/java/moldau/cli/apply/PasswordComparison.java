@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import moldau.backup.ClusterState;
 import moldau.base.settings.Secret;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
@@ -61,8 +61,8 @@ final class PasswordComparison {
         settings.put("sasl.mechanism", mechanism.saslName());
         settings.put("sasl.jaas.config", new Jaas.Entry("org.apache.kafka.common.security.scram.ScramLoginModule",
                 Map.of("username", user, "password", password.reveal())).text());
-        try (Admin asUser = cluster.admin().openAnother(settings)) {
-            asUser.describeCluster();
+        try (ClusterAdmin asUser = cluster.admin().openAnother(settings)) {
+            asUser.nodes().describe();
             return Result.SAME;
         } catch (Refused e) {
             return e.code() == Errors.SASL_AUTHENTICATION_FAILED ? Result.DIFFERENT : Result.UNKNOWN;

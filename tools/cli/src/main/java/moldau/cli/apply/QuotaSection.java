@@ -11,10 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.backup.ClusterState;
 import moldau.cli.quota.QuotaCommand;
-import moldau.client.Refused;
-import moldau.client.engine.admin.BulkUsers;
+import moldau.client.engine.admin.AdminQuotas;
 import moldau.wire.inventory.StateKind;
-import moldau.wire.message.AlterClientQuotasRequest;
+import moldau.wire.message.AlterClientQuotasRequest.Operation;
 
 /// The section `quotas`.
 final class QuotaSection implements FileSection {
@@ -76,9 +75,8 @@ final class QuotaSection implements FileSection {
         var wanted = new LinkedHashMap<>(quotas);
         existing.keySet().stream().filter(each -> draft.prunes && draft.owned.hasQuota(each))
                 .forEach(each -> wanted.putIfAbsent(each, new Declared(section, Map.of())));
-        var batch = new ChangeBatch<Map<String, String>, AlterClientQuotasRequest.Entry, Void>((all, validateOnly) ->
-                new BulkUsers(cluster.admin().links()).alterQuotas(all, validateOnly).checkedBy((entity, row) ->
-                        Refused.check(row.errorCode(), "quota of " + text(entity), row.errorMessage())));
+        var batch = new ChangeBatch<Map<String, String>, List<Operation>, Void>((all, validateOnly) -> cluster.admin()
+                .quotas().alter(all, entity -> entity, validateOnly).naming(entity -> "quota of " + text(entity)));
         var plan = new ArrayList<PlannedChange>();
         wanted.forEach((entity, it) -> {
             Map<String, Double> now = existing.getOrDefault(entity, Map.of());
@@ -87,26 +85,24 @@ final class QuotaSection implements FileSection {
         return plan;
     }
 
-    private static PlannedChange change(ChangeBatch<Map<String, String>, AlterClientQuotasRequest.Entry, Void> batch,
+    private static PlannedChange change(ChangeBatch<Map<String, String>, List<Operation>, Void> batch,
             Map<String, String> entity, Map<String, Double> now, Declared wanted) {
         var lines = new ArrayList<String>();
-        var operations = new ArrayList<AlterClientQuotasRequest.Operation>();
+        var operations = new ArrayList<Operation>();
         String subject = "quota of " + text(entity);
         wanted.limits.forEach((key, limit) -> {
             if (limit.equals(now.get(key))) return;
             String before = now.containsKey(key) ? exact(now.get(key)).toPlainString() + " -> " : "";
             lines.add((before.isEmpty() ? "+ " : "~ ") + subject + ": " + key + " " + before
                     + exact(limit).toPlainString());
-            operations.add(new AlterClientQuotasRequest.Operation(key, limit, false));
+            operations.add(AdminQuotas.change(key, limit));
         });
         for (String key : now.keySet()) {
             if (wanted.limits.containsKey(key)) continue;
             lines.add("- " + subject + ": " + key);
-            operations.add(new AlterClientQuotasRequest.Operation(key, 0, true));
+            operations.add(AdminQuotas.change(key, null));
         }
-        var entry = new AlterClientQuotasRequest.Entry(entity.entrySet().stream()
-                .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList(), operations);
-        return batch.add(wanted.at, lines, entity, entry);
+        return batch.add(wanted.at, lines, entity, operations);
     }
 
     private static List<ClusterState.Quota> read(TargetCluster cluster) {

@@ -3,13 +3,13 @@ package moldau.cli.apply;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import moldau.client.Admin;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.EachBroker;
 import moldau.wire.acl.AclOperation;
-import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeClusterResponse.OwnAccess;
 import moldau.wire.message.DescribeClusterResponse.OwnLogin;
@@ -21,20 +21,19 @@ record ReportedAccess(List<OwnAccess> brokers, boolean isComplete) {
 
     static ReportedAccess read(TargetCluster cluster) {
         if (!cluster.may(AclOperation.ALTER)) return new ReportedAccess(List.of(), false);
-        Admin admin = cluster.admin();
-        var registered = admin.registeredBrokers().brokers();
-        var requests = new TreeMap<Integer, DescribeClusterRequest>();
-        var request = DescribeClusterRequest.DEFAULT.withIncludeOwnAccess(true);
-        registered.stream().filter(each -> !each.isFenced()).forEach(each -> requests.put(each.brokerId(), request));
-        List<OwnAccess> reports = EachBroker.ask(admin, requests, DescribeClusterResponse.class).values().stream()
-                .map(DescribeClusterResponse::ownAccess).filter(Objects::nonNull).toList();
+        ClusterAdmin admin = cluster.admin();
+        var registered = admin.nodes().registeredBrokers().brokers();
+        Set<Integer> running = registered.stream().filter(each -> !each.isFenced()).map(each -> each.brokerId())
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<OwnAccess> reports = EachBroker.ask(admin, running, _ -> admin.observations().ownAccess()).values()
+                .stream().map(DescribeClusterResponse::ownAccess).filter(Objects::nonNull).toList();
         boolean areKnown = reports.stream().allMatch(each -> each.hasBuiltInAuthorizer()
                 && each.logins().stream().noneMatch(login -> login.principal().isEmpty()));
         return new ReportedAccess(reports,
-                areKnown && reports.size() == registered.size() && hasAllControllers(admin, requests.keySet()));
+                areKnown && reports.size() == registered.size() && hasAllControllers(admin, running));
     }
 
-    private static boolean hasAllControllers(Admin admin, Set<Integer> nodes) {
+    private static boolean hasAllControllers(ClusterAdmin admin, Set<Integer> nodes) {
         try {
             return admin.quorum().describe().partition().currentVoters().stream()
                     .allMatch(each -> nodes.contains(each.replicaId()));

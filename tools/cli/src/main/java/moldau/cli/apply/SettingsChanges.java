@@ -6,9 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.status.EachBroker;
 import moldau.wire.inventory.CarriedSettings;
@@ -20,8 +21,8 @@ final class SettingsChanges {
             Map.entry("log.retention.ms", TimeUnit.MILLISECONDS), Map.entry("log.retention.minutes", TimeUnit.MINUTES),
             Map.entry("log.retention.hours", TimeUnit.HOURS));
 
-    final ChangeBatch<String, List<Admin.ConfigOp>, Void> batch;
-    private final Admin admin;
+    final ChangeBatch<String, List<ConfigOp>, Void> batch;
+    private final ClusterAdmin admin;
     private final SettingsOwner owner;
     private final List<String> names;
     /// The descriptions are large, so only those of one request are kept.
@@ -30,18 +31,18 @@ final class SettingsChanges {
     private List<Long> retentionsMs;
 
     /// @param names those whose settings differ from the file, in the order in which they are planned
-    SettingsChanges(Admin admin, SettingsOwner owner, List<String> names) {
+    SettingsChanges(ClusterAdmin admin, SettingsOwner owner, List<String> names) {
         this.admin = admin;
         this.owner = owner;
         this.names = names;
         this.batch = new ChangeBatch<>((changes, validateOnly) ->
-                new BulkConfigs(admin.links()).alter(owner.resourceType, changes, validateOnly));
+                admin.configs().alter(owner.resourceType, changes, validateOnly));
     }
 
     EffectiveSettings effective(String name) {
         if (!window.contains(name)) {
-            window = new TreeSet<>(names.stream().skip(names.indexOf(name)).limit(BulkConfigs.DESCRIBED_MAX).toList());
-            described = new BulkConfigs(admin.links()).describe(owner.resourceType, window, null).await();
+            window = new TreeSet<>(names.stream().skip(names.indexOf(name)).limit(AdminConfigs.DESCRIBED_MAX).toList());
+            described = admin.configs().describe(owner.resourceType, window, null).await();
         }
         return new EffectiveSettings(owner, described.get(name), this::retentionOfBrokers);
     }

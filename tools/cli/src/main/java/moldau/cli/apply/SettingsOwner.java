@@ -9,13 +9,13 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 import moldau.broker.config.GroupSettings;
 import moldau.broker.config.TopicSettings;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.wire.inventory.TopicState;
 
 /// The kinds of resources whose settings a file can declare.
 enum SettingsOwner {
-    TOPIC(Admin.TOPIC, TopicSettings.TABLE),
-    GROUP(Admin.GROUP, GroupSettings.TABLE);
+    TOPIC(AdminConfigs.TOPIC, TopicSettings.TABLE),
+    GROUP(AdminConfigs.GROUP, GroupSettings.TABLE);
 
     final byte resourceType;
     final SettingTable table;

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.broker.config.BrokerSettings;
 import moldau.cli.stream.InternalTopics;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.EachBroker;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -29,13 +30,13 @@ final class SparedTopics {
     private static final Pattern OF_CONNECT = Pattern.compile("(?i)(.*)(config|offset|status)(?:e?s)?(.*)");
     private static final int CONNECT_TOPICS = 3;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Set<String> topics;
     private final Set<String> spared;
     /// Null until a subject needs it.
     private Map<String, List<DescribeConfigsResponse.Config>> mirrors;
 
-    private SparedTopics(Admin admin, Set<String> topics) {
+    private SparedTopics(ClusterAdmin admin, Set<String> topics) {
         this.admin = admin;
         this.topics = topics;
         spared = new HashSet<>(topics.stream().filter(OF_MIRROR_MAKER.asMatchPredicate()).toList());
@@ -47,8 +48,9 @@ final class SparedTopics {
         }
     }
 
-    static SparedTopics of(Admin admin) {
-        return new SparedTopics(admin, admin.topics().stream().map(each -> each.name()).collect(Collectors.toSet()));
+    static SparedTopics of(ClusterAdmin admin) {
+        return new SparedTopics(admin,
+                admin.topics().list().stream().map(each -> each.name()).collect(Collectors.toSet()));
     }
 
     boolean contains(String topic) {
@@ -59,7 +61,7 @@ final class SparedTopics {
     boolean usesSubject(String subject) {
         String topic = subject.replaceFirst("^:[^:]*:", "").replaceFirst("-[^-]*$", "");
         if (contains(topic) || !topics.contains(topic)) return contains(topic);
-        if (mirrors == null) mirrors = admin.configs(Admin.TOPIC, List.copyOf(topics), List.of(MIRROR));
+        if (mirrors == null) mirrors = admin.configs().ofEach(AdminConfigs.TOPIC, List.copyOf(topics), List.of(MIRROR));
         return isMirrored(mirrors.getOrDefault(topic, List.of()));
     }
 
@@ -77,7 +79,7 @@ final class SparedTopics {
         return alike.values().stream().filter(each -> each.size() >= CONNECT_TOPICS).flatMap(Set::stream).toList();
     }
 
-    private static List<String> ofWarnings(Admin admin) {
+    private static List<String> ofWarnings(ClusterAdmin admin) {
         List<String> key = List.of(BrokerSettings.MOLDAU_WARNINGS_TOPIC.key());
         try {
             return EachBroker.settings(admin, key).all().values().stream()

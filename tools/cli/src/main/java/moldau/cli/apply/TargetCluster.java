@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import moldau.backup.ClusterState;
 import moldau.backup.Inventory;
 import moldau.cli.session.ClusterClients;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
@@ -29,7 +29,7 @@ record TargetCluster(ClusterClients clients, RegistryClient registry, Consumer<S
         };
     }
 
-    Admin admin() {
+    ClusterAdmin admin() {
         return clients.admin();
     }
 
@@ -51,7 +51,7 @@ record TargetCluster(ClusterClients clients, RegistryClient registry, Consumer<S
 
     /// Whether the caller has this permission on the cluster, or the broker does not say.
     boolean may(AclOperation operation) {
-        int operations = admin().describeCluster(false, true).clusterAuthorizedOperations();
+        int operations = admin().nodes().describe(false, true).clusterAuthorizedOperations();
         return operations == Integer.MIN_VALUE || (operations & 1 << operation.code()) != 0;
     }
 

@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.backup.Inventory;
 import moldau.backup.Manifest;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminTopics;
 import moldau.client.engine.admin.BulkCall;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.json.PlainJson;
 import moldau.replay.ReplayRequest;
 import moldau.state.cluster.TopicNames;
@@ -82,11 +83,11 @@ final class TopicSection implements FileSection {
         TargetCluster cluster = draft.cluster;
         Map<String, Existing> existing =
                 read(cluster, topics.keySet(), name -> draft.prunes && draft.owned.hasName(name));
-        var bulk = new BulkTopics(cluster.admin().links());
+        var bulk = cluster.admin().topics();
         var changes = new SettingsChanges(cluster.admin(), SettingsOwner.TOPIC, topics.keySet().stream()
                 .filter(name -> existing.get(name) instanceof Existing now
                         && topics.get(name).settings.differsFrom(now.topic.configs())).toList());
-        var growths = new ChangeBatch<String, BulkTopics.Growth, Void>(bulk::createPartitions);
+        var growths = new ChangeBatch<String, AdminTopics.Growth, Void>(bulk::createPartitions);
         // Half of the limit leaves room for a controller whose defaults are not the broker's.
         var creations = new ChangeBatch<String, CreateTopicsRequest.Topic, CreateTopicsResponse.Topic>(
                 (rows, validateOnly) -> bulk.create(rows, validateOnly)
@@ -107,9 +108,9 @@ final class TopicSection implements FileSection {
     }
 
     private List<PlannedChange> deletions(PlanDraft draft, Set<String> unlisted) {
-        Admin admin = draft.cluster.admin();
+        ClusterAdmin admin = draft.cluster.admin();
         ChangeBatch<String, String, Void> batch =
-                ChangeBatch.unvalidated(names -> new BulkTopics(admin.links()).delete(names.keySet()), _ -> true);
+                ChangeBatch.unvalidated(names -> admin.topics().delete(names.keySet()), _ -> true);
         SparedTopics spared = SparedTopics.of(admin);
         var plan = new ArrayList<PlannedChange>();
         for (String name : unlisted) {
@@ -159,13 +160,13 @@ final class TopicSection implements FileSection {
     private static PlannedChange creation(PlanDraft draft, Declared wanted,
             ChangeBatch<String, CreateTopicsRequest.Topic, CreateTopicsResponse.Topic> batch) {
         draft.topics.put(wanted.at.name(), wanted.settings);
-        var topic = new Admin.NewTopic(wanted.at.name(), wanted.partitions, (short) wanted.replicas,
+        var topic = new TopicSpec(wanted.at.name(), wanted.partitions, (short) wanted.replicas,
                 wanted.settings.ofNew(draft));
         var details = new StringJoiner(", ", ": ", "").setEmptyValue("");
         if (wanted.partitions != UNSTATED) details.add(PARTITIONS + " " + wanted.partitions);
         if (wanted.replicas != UNSTATED) details.add(REPLICAS + " " + wanted.replicas);
         topic.configs().forEach((key, value) -> details.add(key + " " + value));
-        return batch.add(wanted.at, List.of("+ topic " + topic.name() + details), topic.name(), BulkTopics.row(topic))
+        return batch.add(wanted.at, List.of("+ topic " + topic.name() + details), topic.name(), topic.row())
                 .checkedBy(() -> warnOfFewReplicas(draft, wanted,
                         Math.max(batch.validated(topic.name()).replicationFactor(), wanted.replicas)));
     }
@@ -177,7 +178,7 @@ final class TopicSection implements FileSection {
     }
 
     private static Optional<PlannedChange> growth(
-            Declared wanted, Existing now, ChangeBatch<String, BulkTopics.Growth, Void> batch) {
+            Declared wanted, Existing now, ChangeBatch<String, AdminTopics.Growth, Void> batch) {
         if (wanted.partitions == UNSTATED || wanted.partitions == now.partitions) return Optional.empty();
         String name = now.topic.name();
         YamlValue at = wanted.at.get(PARTITIONS);
@@ -186,20 +187,22 @@ final class TopicSection implements FileSection {
         }
         String line = "~ topic " + name + ": partitions " + now.partitions + " -> " + wanted.partitions
                 + " (keys move to other partitions)";
-        return Optional.of(batch.add(at, List.of(line), name, new BulkTopics.Growth(wanted.partitions, null)));
+        return Optional.of(batch.add(at, List.of(line), name, new AdminTopics.Growth(wanted.partitions, null)));
     }
 
     /// Reads the `needed` topics, and those of the others that the user may describe.
     private static Map<String, Existing> read(TargetCluster cluster, Set<String> needed, Predicate<String> others) {
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         var found = new TreeMap<String, Existing>();
-        Stream<MetadataResponse.Topic> listed = admin.topics().stream().filter(each -> needed.contains(each.name())
+        Stream<MetadataResponse.Topic> listed = admin.topics().list().stream()
+                .filter(each -> needed.contains(each.name())
                 || others.test(each.name()) && !each.isInternal() && !INTERNAL.matcher(each.name()).matches()
                         && !each.name().equals(ReplayRequest.DEFAULT_JOURNAL));
         var byName = new TreeMap<String, MetadataResponse.Topic>();
         listed.forEach(each -> byName.put(each.name(), each));
-        var described = new BulkConfigs(admin.links()).describe(byName.keySet(),
-                name -> new BulkConfigs.Resource(Admin.TOPIC, name), new BulkConfigs.Detail(null, false, false))
+        var described = admin.configs().describe(byName.keySet(),
+                name -> new AdminConfigs.Resource(AdminConfigs.TOPIC, name),
+                new AdminConfigs.Detail(null, false, false))
                 .map((name, configs) -> new Existing(Inventory.topic(byName.get(name), configs),
                         byName.get(name).partitions().size(), SparedTopics.isMirrored(configs))).await();
         for (String name : byName.keySet()) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import moldau.base.Spelling;
 import moldau.base.settings.Setting;
 import moldau.cli.terminal.Durations;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ConfigOp;
 
 /// The settings that a file gives one topic or group. All others go back to their defaults.
 final class WantedSettings {
@@ -121,12 +121,12 @@ final class WantedSettings {
         var loss = new DataLoss(effective::now,
                 key -> wanted.containsKey(key) ? wanted.get(key)
                         : keys.contains(key) ? effective.afterReset(key) : effective.now(key));
-        var operations = new ArrayList<Admin.ConfigOp>();
+        var operations = new ArrayList<ConfigOp>();
         var lines = new ArrayList<String>();
         var losses = new ArrayList<FileProblem>();
         for (String key : keys) {
             String value = wanted.get(key);
-            operations.add(new Admin.ConfigOp(key, value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value));
+            operations.add(new ConfigOp(key, value == null ? ConfigOp.DELETE : ConfigOp.SET, value));
             String change = owner + " " + at.name() + ": " + key + " " + shown(current.get(key)) + " -> "
                     + shown(value);
             lines.add("~ " + change);

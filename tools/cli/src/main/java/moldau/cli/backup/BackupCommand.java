@@ -18,7 +18,7 @@ import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// `moldau backup VERB LOCATION`. Without a verb, it creates a backup.
 public final class BackupCommand {
@@ -55,9 +55,9 @@ public final class BackupCommand {
         return Location.use(terminal, given, true, store -> Session.run(terminal, given, null, cluster -> {
             var settings = new HashMap<>(cluster.settings());
             settings.replace("client.id", "moldau", Backup.CLIENT_ID);
-            try (Admin admin = cluster.admin().openAnother(settings)) {
+            try (ClusterAdmin admin = cluster.admin().openAnother(settings)) {
                 var backup = new Backup(admin, store, options, Location.notes(terminal));
-                Manifest done = BackupReport.around(backup, admin.links(), store.toString(), Location.notes(terminal));
+                Manifest done = BackupReport.around(backup, admin, store.toString(), Location.notes(terminal));
                 Manifest.Summary it = done.summary();
                 if (!it.isPartial()) done.coverage().omissions().forEach(Location.notes(terminal));
                 if (given.has("--topics") && done.topics().stream().noneMatch(

@@ -29,7 +29,8 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.log.tier.SegmentRekeying;
 
 /// `moldau rekey`: wraps the keys of remote segments and of backups with the key pair that their settings name now.
@@ -133,10 +134,10 @@ public final class RekeyCommand {
     /// Checks that all brokers use the same key pair, bucket and key prefix as the file. A broker without the new pair
     /// could no longer read the segments, and would write new ones with the old pair. Rekeying the wrong location would
     /// succeed, so the old pair would seem unused. Directories are not compared, because mount points can differ.
-    private static int checkBrokers(Admin admin, Settings node) {
+    private static int checkBrokers(ClusterAdmin admin, Settings node) {
         String prefix = node.get(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX);
         String pairKey = prefix + TierStoreSettings.KEY_PAIR.key();
-        for (var broker : admin.describeCluster().brokers()) {
+        for (var broker : admin.nodes().describe().brokers()) {
             int id = broker.brokerId();
             if (!agrees(admin, id, node, pairKey)) {
                 throw Failure.of(Exit.FAILED, FAILED, "broker " + id + " does not show " + pairKey + "="
@@ -152,8 +153,8 @@ public final class RekeyCommand {
         return Exit.OK;
     }
 
-    private static boolean agrees(Admin admin, int broker, Settings node, String key) {
-        String shown = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(key)).stream()
+    private static boolean agrees(ClusterAdmin admin, int broker, Settings node, String key) {
+        String shown = admin.configs().of(AdminConfigs.BROKER, Integer.toString(broker), List.of(key)).stream()
                 .map(each -> each.value()).filter(Objects::nonNull).findFirst().orElse("");
         return shown.strip().equals(node.given().getOrDefault(key, "").strip());
     }

@@ -18,7 +18,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.Span;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// `moldau restore LOCATION`.
 public final class RestoreCommand {
@@ -60,7 +60,7 @@ public final class RestoreCommand {
             RestorePlan plan = given.has("--topics") ? whole.only(topics) : whole;
             return Session.run(terminal, given, null, cluster -> {
                 if (!given.has("--backup")) {
-                    plan.checkCluster(store, cluster.admin().describeCluster().clusterId(), Location.notes(terminal));
+                    plan.checkCluster(store, cluster.admin().nodes().describe().clusterId(), Location.notes(terminal));
                 }
                 if (!only.isEmpty()) return restoreOnly(terminal, given, cluster.admin(), plan, only);
                 var restore = new Restore(cluster.admin(), store, plan, options, Location.notes(terminal));
@@ -82,7 +82,8 @@ public final class RestoreCommand {
         return only;
     }
 
-    private static int restoreOnly(Terminal terminal, Arguments given, Admin admin, RestorePlan plan, String only) {
+    private static int restoreOnly(Terminal terminal, Arguments given, ClusterAdmin admin, RestorePlan plan,
+            String only) {
         Consumer<String> notes = Location.notes(terminal);
         StateOnlyRestore restore = only.equals(ACLS) ? StateOnlyRestore.ofAcls(admin, plan, notes)
                 : StateOnlyRestore.ofOffsets(

@@ -30,7 +30,7 @@ public final class BrokerCommand {
         Arguments given = Session.read(terminal, Session.grammar("moldau broker ls"), words);
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> {
-            MetadataResponse metadata = cluster.admin().links().metadata(null, false);
+            MetadataResponse metadata = cluster.admin().topics().withBrokers(null);
             var replicas = new HashMap<Integer, Integer>();
             var leads = new HashMap<Integer, Integer>();
             metadata.topics().stream().flatMap(each -> each.partitions().stream()).forEach(partition -> {

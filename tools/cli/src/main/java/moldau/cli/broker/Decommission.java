@@ -22,10 +22,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.TopicTrash;
-import moldau.client.engine.admin.BulkLogDirs;
-import moldau.client.engine.admin.BulkTopics;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -189,25 +186,25 @@ final class Decommission {
                 .filter(each -> each.presence() == Presence.UP).map(ClusterLayout.Broker::id).toList();
         Set<String> planned =
                 moves.layout().partitions().stream().map(each -> each.name().topic()).collect(Collectors.toSet());
-        Links links = cluster.admin().links();
-        var unplanned = new BulkLogDirs(links).describe(asked).await().all().values().stream().flatMap(List::stream)
+        ClusterAdmin admin = cluster.admin();
+        var unplanned = admin.logDirs().describe(asked).await().all().values().stream().flatMap(List::stream)
                 .flatMap(directory -> directory.topics().stream())
                 .map(DescribeLogDirsResponse.Topic::name).filter(name -> !planned.contains(name)).toList();
-        new BulkTopics(links).partitions(unplanned).await().allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        admin.topics().partitions(unplanned).await().allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     /// Fails if the broker has the only complete replica of a recoverable deleted topic, and warns if it has any. Such
     /// replicas cannot be reassigned, so the topic would be undeleted without them.
     private void checkDeletedTopics() {
         if (moves.layout().brokerSettings().isEmpty()) return;
-        for (DeletedTopic each : new TopicTrash(cluster.admin()).list()) {
+        for (DeletedTopic each : cluster.admin().trash().list()) {
             if (each.soleHolders().contains(broker)) {
                 throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "broker " + broker + " has the only complete"
                         + " replica of a partition of the deleted topic " + each.name()
                         + ", which could no longer be undeleted" + (each.holders().size() > 1
                                 ? "; replicas that are offline or on removed brokers do not count" : ""))
                         .hint("to keep the topic", "moldau topic undelete " + each.name() + " --id " + each.topicId())
-                        .hint("or give it up", cluster.admin().topic(each.name()) == null
+                        .hint("or give it up", cluster.admin().topics().find(each.name()) == null
                                 ? "moldau topic delete " + each.name() + " --purge"
                                 : "wait until " + Instant.ofEpochMilli(each.keptUntilMs()) + ", when it is purged");
             }
@@ -228,7 +225,7 @@ final class Decommission {
     }
 
     private void awaitFencingIfSilent() {
-        Wait wait = Wait.on(cluster.admin().links()).every(PAUSE_MS);
+        Wait wait = cluster.admin().waiting().every(PAUSE_MS);
         while (wait.pauses() < FENCING_SECONDS_MAX && presence() == Presence.SILENT) {
             wait.pause();
             moves.survey();
@@ -277,7 +274,7 @@ final class Decommission {
                 if (!hasSaidWhy) out.println("waiting for the reassignment of " + reassigning().getFirst());
                 out.flush();
                 hasSaidWhy = true;
-                Wait.on(cluster.admin().links()).pause(PAUSE_MS);
+                cluster.admin().waiting().pause(PAUSE_MS);
             }
             moves.survey();
             if (isRemoval && moves.isRemovalCalledOff(broker)) {

@@ -103,14 +103,14 @@ final class ClusterStatus {
     }
 
     private static Heard ask(ClusterClients cluster) {
-        return new Heard(cluster.admin().links().metadata(null, false), registered(cluster),
+        return new Heard(cluster.admin().topics().withBrokers(null), registered(cluster),
                 cluster.activeController());
     }
 
     /// Apache Kafka before 4.0 tells nothing of brokers that are away; their replicas do.
     private static DescribeClusterResponse registered(ClusterClients cluster) {
         try {
-            return cluster.admin().describeCluster(true);
+            return cluster.admin().nodes().describe(true, false);
         } catch (Refused e) {
             return DescribeClusterResponse.DEFAULT;
         }

@@ -8,22 +8,15 @@ import java.util.TreeMap;
 import moldau.cli.acl.Rules;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.cluster.Acl;
 import moldau.status.EachBroker;
 import moldau.wire.Errors;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.inventory.TopicState;
-import moldau.wire.message.DescribeClusterRequest;
-import moldau.wire.message.DescribeClusterResponse;
-import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.ListConfigResourcesRequest;
-import moldau.wire.message.ListConfigResourcesResponse;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
 
 /// Finds the [Extension]s that the brokers, topics and groups of a cluster use. An Apache broker does not show
 /// `moldau.*` settings, so topics and groups are described by a Moldau broker.
@@ -37,21 +30,22 @@ final class ExtensionSurvey {
     /// @param setting such as `moldau.durability=fsync`; empty if no setting asks for it
     record Use(Extension extension, String type, String name, String setting) {}
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final List<Use> uses = new ArrayList<>();
 
-    private ExtensionSurvey(Admin admin) {
+    private ExtensionSurvey(ClusterAdmin admin) {
         this.admin = admin;
     }
 
     /// Returns all uses of extensions, ordered by extension.
     ///
     /// @throws Refused if some settings may not be read, because an incomplete list would make a switch look safe
-    static List<Use> of(Admin admin) {
+    static List<Use> of(ClusterAdmin admin) {
         var survey = new ExtensionSurvey(admin);
         int broker = survey.brokers();
-        survey.describe(broker, Admin.TOPIC, "topic").forEach(survey::topic);
-        survey.describe(broker, Admin.GROUP, "group").forEach((name, all) -> survey.settings("group", name, all));
+        survey.describe(broker, AdminConfigs.TOPIC, "topic").forEach(survey::topic);
+        survey.describe(broker, AdminConfigs.GROUP, "group")
+                .forEach((name, all) -> survey.settings("group", name, all));
         survey.deletedTopics(broker);
         survey.groupAcls();
         survey.uses.sort(Comparator.comparing(Use::extension));
@@ -62,7 +56,7 @@ final class ExtensionSurvey {
     private int brokers() {
         int moldau = -1;
         var listeners = EachBroker.settings(admin, List.of(HTTP_LISTENERS)).all();
-        var settings = new BulkConfigs(admin.links()).describe(Admin.BROKER, listeners.keySet(), null).await();
+        var settings = admin.configs().describe(AdminConfigs.BROKER, listeners.keySet(), null).await();
         for (int id : listeners.keySet()) {
             String name = Integer.toString(id);
             // Moldau always has a value for this setting, and Apache Kafka shows none for a setting it does not know.
@@ -78,16 +72,13 @@ final class ExtensionSurvey {
     }
 
     private void deletedTopics(int broker) {
-        var cluster = (DescribeClusterResponse)
-                ask(broker, DescribeClusterRequest.DEFAULT.withIncludeDeletedTopics(true));
-        Refused.check(cluster.errorCode(), "the list of deleted topics", cluster.errorMessage());
-        cluster.deletedTopics().stream().map(DescribeClusterResponse.DeletedTopic::name).distinct().sorted()
+        admin.trash().listRequest().awaitFrom(broker).stream().map(each -> each.name()).distinct().sorted()
                 .forEach(each -> uses.add(new Use(Extension.DELETED_TOPICS, "topic", each, "")));
     }
 
     private void groupAcls() {
         try {
-            Rules.find(admin.links(), Rules.ALL).stream().filter(Acl::isForGroup).map(Acl::principal).distinct()
+            Rules.find(admin, Rules.ALL).stream().filter(Acl::isForGroup).map(Acl::principal).distinct()
                     .sorted().forEach(each -> uses.add(new Use(Extension.GROUP_ACLS, "principal", each, "")));
         } catch (Refused refused) {
             if (refused.code() == Errors.SECURITY_DISABLED) return;
@@ -123,16 +114,12 @@ final class ExtensionSurvey {
 
     /// The settings of all resources of a type, by name.
     private Map<String, List<DescribeConfigsResponse.Config>> describe(int broker, byte type, String word) {
-        var listed = (ListConfigResourcesResponse)
-                ask(broker, ListConfigResourcesRequest.DEFAULT.withResourceTypes(List.of(type)));
-        Refused.check(listed.errorCode(), "the list of " + word + "s", null);
-        List<DescribeConfigsRequest.Resource> all = listed.configResources().stream()
-                .map(each -> new DescribeConfigsRequest.Resource(type, each.resourceName(), null)).toList();
+        List<String> all = AdminConfigs.listed(admin.configs().listRequest(List.of(type)).awaitFrom(broker)).stream()
+                .map(AdminConfigs.Resource::name).toList();
         var found = new TreeMap<String, List<DescribeConfigsResponse.Config>>();
         for (int from = 0; from < all.size(); from += RESOURCES_PER_REQUEST) {
-            var request = DescribeConfigsRequest.DEFAULT
-                    .withResources(all.subList(from, Math.min(all.size(), from + RESOURCES_PER_REQUEST)));
-            for (var each : ((DescribeConfigsResponse) ask(broker, request)).results()) {
+            List<String> some = all.subList(from, Math.min(all.size(), from + RESOURCES_PER_REQUEST));
+            for (var each : admin.configs().describeRequest(type, some, null).awaitFrom(broker)) {
                 // The topic was deleted after it was listed.
                 if (each.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
                 Refused.check(each.errorCode(), word + " " + each.resourceName(), each.errorMessage());
@@ -145,9 +132,5 @@ final class ExtensionSurvey {
     private static boolean matters(DescribeConfigsResponse.Config config) {
         return config.name().startsWith(OWN)
                 || List.of("remote.storage.enable", "cleanup.policy").contains(config.name());
-    }
-
-    private Response ask(int broker, Request request) {
-        return admin.links().await(admin.links().ask(admin.links().broker(broker), request));
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -14,20 +15,18 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 import moldau.status.StopCheck;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.MetadataResponse;
-import moldau.wire.message.Response;
 
 /// `moldau cluster may-stop NODE`: whether a node may stop now. It uses only Kafka's protocol, so the node may also run
 /// Apache Kafka.
@@ -37,12 +36,12 @@ final class MayStopCommand {
     /// DescribeQuorum gets no response without a controller majority. This timeout makes that a quick "may not stop".
     private static final String REQUEST_MS_MAX = "10000";
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final int node;
 
     private record Verdict(List<String> obstacles, List<String> warnings) {}
 
-    private MayStopCommand(Admin admin, int node) {
+    private MayStopCommand(ClusterAdmin admin, int node) {
         this.admin = admin;
         this.node = node;
     }
@@ -67,7 +66,7 @@ final class MayStopCommand {
     }
 
     private Verdict await(Terminal terminal, long waitMs) {
-        Wait wait = Wait.on(admin.links()).upTo(waitMs).every(PAUSE_MS);
+        Wait wait = admin.waiting().upTo(waitMs).every(PAUSE_MS);
         Verdict verdict = verdict();
         if (waitMs > 0) verdict.obstacles.forEach(each -> terminal.err().println("% waiting: " + each));
         while (!verdict.obstacles.isEmpty() && wait.again()) verdict = verdict();
@@ -75,7 +74,7 @@ final class MayStopCommand {
     }
 
     private Verdict verdict() {
-        var registered = admin.registeredBrokers().brokers().stream().filter(each -> each.brokerId() == node)
+        var registered = admin.nodes().registeredBrokers().brokers().stream().filter(each -> each.brokerId() == node)
                 .findFirst();
         try {
             DescribeQuorumResponse.Partition quorum = admin.quorum().describe().partition();
@@ -102,22 +101,18 @@ final class MayStopCommand {
     /// Adds what the remaining brokers say about reaching each other, and returns a message for each that says nothing.
     /// That is no obstacle, because this command may run where not all brokers can be reached.
     private List<String> contacts(StopCheck check) {
-        Links links = admin.links();
-        var asked = new TreeMap<Integer, Endpoint>();
-        for (var each : links.metadata(List.of(), false).brokers()) {
-            asked.put(each.nodeId(), new Endpoint(each.host(), each.port()));
-        }
+        SortedMap<Integer, Endpoint> asked = admin.nodes().addresses();
         List<Integer> others = asked.keySet().stream().filter(each -> each != node).toList();
         if (others.isEmpty()) return List.of();
         // No broker knows of its own move, so the node itself is asked if only one would remain.
         asked.remove(others.size() == 1 ? others.getFirst() : node);
-        var request = DescribeClusterRequest.DEFAULT.withBrokersToReach(others);
-        var answers = new TreeMap<Integer, CompletableFuture<Response>>();
-        asked.forEach((id, at) -> answers.put(id, links.ask(at, request, Short.MAX_VALUE, LinkTimes.SURVEY_MS)));
+        var request = admin.observations().contacts(others).within(LinkTimes.SURVEY_MS);
+        var answers = new TreeMap<Integer, CompletableFuture<DescribeClusterResponse>>();
+        asked.forEach((id, at) -> answers.put(id, request.sendTo(at)));
         var silent = new ArrayList<String>();
         answers.forEach((id, answer) -> {
             try {
-                var found = (DescribeClusterResponse) links.await(answer);
+                var found = admin.await(answer);
                 if (id != node) check.contacts(id, found.unreachedBrokers());
                 check.moved(found.movedBrokers());
             } catch (Refused | Unreachable _) {
@@ -129,12 +124,12 @@ final class MayStopCommand {
 
     /// Adds the node's partitions to the check, and returns a message if some topics could not be checked.
     private List<String> partitions(StopCheck check, boolean isRunning) {
-        List<MetadataResponse.Topic> visible = admin.topics();
+        List<MetadataResponse.Topic> visible = admin.topics().list();
         List<MetadataResponse.Topic> held = visible.stream()
                 .filter(topic -> topic.partitions().stream().anyMatch(each -> each.replicaNodes().contains(node)))
                 .toList();
         Map<String, List<DescribeConfigsResponse.Config>> configs = held.isEmpty() ? Map.of()
-                : admin.configs(Admin.TOPIC, held.stream().map(MetadataResponse.Topic::name).toList(),
+                : admin.configs().ofEach(AdminConfigs.TOPIC, held.stream().map(MetadataResponse.Topic::name).toList(),
                         List.of(MIN_ISR));
         var moving = admin.replicas().moving();
         int unreadable = isRunning ? hiddenTopics(visible) : 0;
@@ -162,7 +157,7 @@ final class MayStopCommand {
     /// Metadata silently leaves out the topics that ACLs hide from the caller, but the log directories list them.
     private int hiddenTopics(List<MetadataResponse.Topic> visible) {
         Set<String> names = visible.stream().map(MetadataResponse.Topic::name).collect(Collectors.toSet());
-        return (int) admin.replicas().logDirs(node).stream().flatMap(each -> each.topics().stream())
+        return (int) admin.logDirs().describe(node).stream().flatMap(each -> each.topics().stream())
                 .filter(each -> !each.partitions().isEmpty()).map(each -> each.name())
                 .filter(each -> !names.contains(each)).distinct().count();
     }

@@ -80,7 +80,7 @@ final class WorkerSetup {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return Session.run(settings.get(BROKERS), shared, cluster -> {
             if (isPatient) cluster.patient(terminal.err(), -1);
-            return Math.max(1, cluster.admin().registeredBrokers().brokers().size());
+            return Math.max(1, cluster.admin().nodes().registeredBrokers().brokers().size());
         });
     }
 

@@ -8,11 +8,12 @@ import moldau.base.Endpoint;
 import moldau.cli.acl.Rules;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AclRow;
+import moldau.client.engine.admin.AdminAcls;
 import moldau.state.cluster.Acl;
 import moldau.status.AclFlaws;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclPermission;
-import moldau.wire.message.DescribeAclsResponse;
 
 /// Looks for stored ACLs that match no client.
 final class AclCheck {
@@ -27,7 +28,8 @@ final class AclCheck {
     static List<CheckResult> of(Requests requests, Endpoint at, Map<String, String> settings) {
         List<Acl> all;
         try {
-            all = Rules.listed((DescribeAclsResponse) requests.ask(at, Rules.request(Rules.ALL)));
+            all = Rules.acls(
+                    requests.ask(at, requests.admin().acls().describeRequest(AclRow.ANY).map(AdminAcls::listed)));
         } catch (Refused | Unreachable e) {
             if (e instanceof Refused refused && refused.code() == Errors.SECURITY_DISABLED) return List.of();
             return List.of(CheckResult.skipped(STEP, "They cannot be read: " + e.getMessage()));

@@ -11,7 +11,6 @@ import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
 /// Does at one address what every client does: it resolves the name, connects, completes TLS and SASL, and requests
@@ -63,7 +62,7 @@ record ConnectionCheck(Requests requests, Map<String, String> settings) {
                     "Check that the broker is running. " + addressFix);
         }
         try {
-            var metadata = (MetadataResponse) requests.ask(at, MetadataRequest.DEFAULT.withTopics(List.of()));
+            var metadata = requests.metadata(at, List.of());
             return new Outcome(CheckResult.ok(step, at + " responds over " + ListenerDiagnosis.protocol(settings)
                     + "."), metadata, reached.getAddress());
         } catch (Refused | Unreachable failure) {

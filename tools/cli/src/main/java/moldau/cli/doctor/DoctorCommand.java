@@ -20,9 +20,10 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.MetadataResponse.Broker;
 
 /// `moldau doctor`: walks from the bootstrap addresses to each broker, the quorum and the coordinators, and prints the
@@ -61,9 +62,9 @@ public final class DoctorCommand {
         cluster.prefer("request.timeout.ms", Integer.toString(timeoutMs));
         // The checks must see who answers at an address, in order to name it.
         cluster.prefer("metadata.cluster.check.enable", "false");
-        var requests = new Requests(cluster.admin().links(), timeoutMs);
+        var requests = new Requests(cluster.admin(), timeoutMs);
         var connections = new ConnectionCheck(requests, cluster.settings());
-        List<Endpoint> addresses = requests.links().bootstrap();
+        List<Endpoint> addresses = cluster.admin().bootstrap();
         List<Outcome> outcomes = atOnce(addresses, connections::ofBootstrap);
         Outcome first = outcomes.stream().filter(each -> each.metadata() != null).findFirst().orElse(null);
         // One bootstrap address is enough for a client.
@@ -81,7 +82,7 @@ public final class DoctorCommand {
         return failed > 0 ? Exit.FAILED : Exit.OK;
     }
 
-    private void walkCluster(Admin admin, ConnectionCheck connections, Endpoint bootstrap, Outcome entry) {
+    private void walkCluster(ClusterAdmin admin, ConnectionCheck connections, Endpoint bootstrap, Outcome entry) {
         List<Broker> brokers = entry.metadata().brokers().stream()
                 .sorted(Comparator.comparing(Broker::nodeId)).toList();
         if (brokers.isEmpty()) {
@@ -154,7 +155,7 @@ public final class DoctorCommand {
     private static Map<String, String> settings(Requests requests, int broker, Endpoint at) {
         String name = Integer.toString(broker);
         try {
-            return requests.configs(at, Admin.BROKER, List.of(name), null).getOrDefault(name, Map.of());
+            return requests.configs(at, AdminConfigs.BROKER, List.of(name), null).getOrDefault(name, Map.of());
         } catch (Refused | Unreachable _) {
             // The checks that need a setting say that they cannot read it.
             return Map.of();

@@ -6,8 +6,8 @@ import java.util.List;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminLogDirs;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeLogDirsRequest;
 import moldau.wire.message.DescribeLogDirsResponse;
 
 /// Asks a broker for the logs that lack segments, and for the coordinators that cannot load.
@@ -21,8 +21,7 @@ final class LogCheck {
         String step = "logs of broker " + broker;
         DescribeLogDirsResponse response;
         try {
-            response = (DescribeLogDirsResponse) requests.ask(at,
-                    DescribeLogDirsRequest.DEFAULT.withTopics(List.of()).withIncludeDamage(true));
+            response = requests.ask(at, requests.admin().logDirs().describeRequest(AdminLogDirs.Detail.DAMAGE));
         } catch (Refused | Unreachable e) {
             return List.of(CheckResult.skipped(step, "They cannot be described: " + e.getMessage()));
         }

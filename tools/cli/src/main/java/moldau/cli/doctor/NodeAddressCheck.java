@@ -13,13 +13,12 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import moldau.base.Endpoint;
 import moldau.broker.config.Listener;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeQuorumResponse;
-import moldau.wire.message.MetadataRequest;
-import moldau.wire.message.MetadataResponse;
 
 /// Checks the addresses that nodes use among themselves, and reports only problems. A client often has no route to
 /// them. So a failed connection counts only if this machine reaches the same listener of another node.
@@ -52,7 +51,8 @@ final class NodeAddressCheck {
     private Map<String, String> settings(int broker, Endpoint at) {
         String name = Integer.toString(broker);
         try {
-            return connections.requests().configs(at, Admin.BROKER, List.of(name), KEYS).getOrDefault(name, Map.of());
+            return connections.requests().configs(at, AdminConfigs.BROKER, List.of(name), KEYS)
+                    .getOrDefault(name, Map.of());
         } catch (Refused | Unreachable _) {
             return Map.of();
         }
@@ -97,8 +97,7 @@ final class NodeAddressCheck {
     private Set<Integer> unfollowed() {
         var isAlone = new HashMap<Integer, Boolean>();
         try {
-            var request = MetadataRequest.DEFAULT.withTopics(null);
-            var all = (MetadataResponse) connections.requests().ask(bootstrap, request);
+            var all = connections.requests().metadata(bootstrap, null);
             all.topics().stream().flatMap(topic -> topic.partitions().stream())
                     .filter(each -> each.replicaNodes().stream().filter(brokers::containsKey).count() > 1)
                     .forEach(each -> isAlone.merge(each.leaderId(), each.isrNodes().size() == 1, Boolean::logicalAnd));
@@ -112,8 +111,8 @@ final class NodeAddressCheck {
     /// Checks the voters' addresses, which a cluster tells from Apache Kafka 3.9 on.
     ///
     /// @param silent the voters that do not fetch from the leader
-    List<CheckResult> ofVoters(DescribeQuorumResponse answer, List<Integer> silent) {
-        DescribeQuorumResponse.Partition quorum = answer.topics().getFirst().partitions().getFirst();
+    List<CheckResult> ofVoters(AdminQuorum.Status answer, List<Integer> silent) {
+        DescribeQuorumResponse.Partition quorum = answer.partition();
         boolean isStatic = quorum.currentVoters().getFirst().replicaDirectoryId().equals(Uuid.ZERO);
         var all = new ArrayList<Address>();
         for (var node : answer.nodes()) {

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeQuorumRequest;
 import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 
@@ -24,12 +24,8 @@ final class QuorumCheck {
     static List<CheckResult> of(
             Requests requests, Endpoint at, Map<String, String> broker, NodeAddressCheck addresses) {
         try {
-            var answer = (DescribeQuorumResponse) requests.ask(at, DescribeQuorumRequest.DEFAULT.withTopics(List.of(
-                    new DescribeQuorumRequest.Topic("__cluster_metadata",
-                            List.of(new DescribeQuorumRequest.Partition(0))))));
-            Refused.check(answer.errorCode(), "", answer.errorMessage());
-            DescribeQuorumResponse.Partition quorum = answer.topics().getFirst().partitions().getFirst();
-            Refused.check(quorum.errorCode(), "", quorum.errorMessage());
+            AdminQuorum.Status answer = requests.ask(at, requests.admin().quorum().describeRequest());
+            DescribeQuorumResponse.Partition quorum = answer.partition();
             return Stream.concat(Stream.of(of(quorum)), addresses.ofVoters(answer, silent(quorum)).stream()).toList();
         } catch (Refused refused) {
             return List.of(switch (refused.code()) {

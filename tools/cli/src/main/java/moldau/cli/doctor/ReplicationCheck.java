@@ -10,12 +10,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import moldau.base.Amounts;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeClusterRequest;
-import moldau.wire.message.DescribeClusterResponse;
-import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.MetadataResponse.Partition;
 import moldau.wire.message.MetadataResponse.Topic;
@@ -64,8 +61,7 @@ final class ReplicationCheck {
     /// list fenced brokers.
     private int registeredBrokers() {
         try {
-            var all = (DescribeClusterResponse) requests.ask(at,
-                    DescribeClusterRequest.DEFAULT.withIncludeFencedBrokers(true));
+            var all = requests.ask(at, requests.admin().nodes().describeRequest(true, false));
             return Math.max(live.size(), all.brokers().size());
         } catch (Refused _) {
             return live.size();
@@ -87,8 +83,7 @@ final class ReplicationCheck {
     }
 
     private List<Topic> topics(String name) {
-        return ((MetadataResponse) requests.ask(at, MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
-                .withTopics(name == null ? null : List.of(MetadataRequest.Topic.DEFAULT.withName(name))))).topics();
+        return requests.metadata(at, name == null ? null : List.of(name)).topics();
     }
 
     private CheckResult coordinator(Coordinator it) {
@@ -157,7 +152,7 @@ final class ReplicationCheck {
                 ? "The brokers " + lagging + " are running. If they do not catch up, check that the brokers can reach"
                         + " each other at the advertised address of inter.broker.listener.name."
                 : "Start those of the brokers " + lagging + " that are down.";
-        var configs = requests.configs(at, Admin.TOPIC, topics.stream()
+        var configs = requests.configs(at, AdminConfigs.TOPIC, topics.stream()
                 .filter(each -> each.partitions().stream().anyMatch(ReplicationCheck::isUnderReplicated))
                 .map(Topic::name).limit(TOPICS_DESCRIBED_MAX).toList(), List.of(MIN_ISR));
         List<String> refusing = names(topics, (topic, each) -> isUnderReplicated(each)
@@ -174,7 +169,8 @@ final class ReplicationCheck {
     /// @return null if every topic has at least `min.insync.replicas` replicas
     private CheckResult tooFewReplicas(String step, List<Topic> topics) {
         if (topics.isEmpty() || isFitted()) return null;
-        var configs = requests.configs(at, Admin.TOPIC, topics.stream().filter(each -> !each.partitions().isEmpty())
+        var configs = requests.configs(at, AdminConfigs.TOPIC,
+                topics.stream().filter(each -> !each.partitions().isEmpty())
                 .sorted(Comparator.comparingInt(each -> each.partitions().getFirst().replicaNodes().size()))
                 .map(Topic::name).limit(TOPICS_DESCRIBED_MAX).toList(), List.of(MIN_ISR));
         List<String> few = names(topics, (topic, each) ->

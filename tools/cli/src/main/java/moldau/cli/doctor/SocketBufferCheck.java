@@ -6,11 +6,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.wire.message.DescribeConfigsRequest;
-import moldau.wire.message.DescribeConfigsResponse;
 
 /// Finds brokers whose configuration sets small socket buffers, as Apache Kafka's sample file does.
 final class SocketBufferCheck {
@@ -46,10 +43,8 @@ final class SocketBufferCheck {
 
     /// Returns the settings as `key=value`.
     private static List<String> smallSizes(Requests requests, int broker, Endpoint at) {
-        var request = DescribeConfigsRequest.DEFAULT.withResources(
-                List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, Integer.toString(broker), KEYS)));
         try {
-            return ((DescribeConfigsResponse) requests.ask(at, request)).results().stream()
+            return requests.brokerConfigs(at, broker, KEYS).stream()
                     .flatMap(each -> each.configs().stream())
                     .filter(each -> each.configSource() == STATIC_BROKER_CONFIG && isSmall(each.value()))
                     .map(each -> each.name() + "=" + each.value()).toList();

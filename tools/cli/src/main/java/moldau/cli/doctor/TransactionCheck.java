@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.BlockingTransaction;
 import moldau.status.HangingTransaction;
 
@@ -19,7 +20,7 @@ final class TransactionCheck {
     private TransactionCheck() {}
 
     /// Returns only problems, and why they cannot be looked for.
-    static List<CheckResult> of(Admin admin, Endpoint bootstrap) {
+    static List<CheckResult> of(ClusterAdmin admin, Endpoint bootstrap) {
         List<HangingTransaction> all;
         try {
             all = HangingTransaction.in(admin, withOpenTransactions(admin));
@@ -35,13 +36,13 @@ final class TransactionCheck {
         return shown;
     }
 
-    private static Set<TopicPartition> withOpenTransactions(Admin admin) {
+    private static Set<TopicPartition> withOpenTransactions(ClusterAdmin admin) {
         var led = new ArrayList<TopicPartition>();
-        for (var topic : admin.topics()) {
+        for (var topic : admin.topics().list()) {
             for (var each : topic.partitions()) {
                 if (each.leaderId() >= 0) led.add(new TopicPartition(topic.name(), each.partitionIndex()));
             }
         }
-        return BlockingTransaction.waiting(admin, admin.offsets(led, Admin.LATEST)).keySet();
+        return BlockingTransaction.waiting(admin, admin.offsets().at(led, AdminOffsets.LATEST)).keySet();
     }
 }

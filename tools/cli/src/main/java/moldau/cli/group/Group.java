@@ -11,9 +11,10 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.GroupDescription;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminGroups;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.status.LagScope;
 
 /// `moldau group describe|members|explain|reset|delete NAME`.
@@ -40,7 +41,7 @@ public final class Group {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
-            var share = cluster.admin().groups().shares().find(name);
+            var share = cluster.admin().groups().findShare(name);
             if (share != null) return ShareGroupCommands.describe(terminal, cluster, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
             List<GroupRow> rows = GroupRows.withGaps(cluster.admin(), List.of(group)).of(group);
@@ -89,9 +90,9 @@ public final class Group {
     }
 
     private static Map<TopicPartition, Long> offsets(ClusterClients cluster, String name, boolean isShared) {
-        Groups groups = cluster.admin().groups();
+        ClusterAdmin admin = cluster.admin();
         var offsets = new TreeMap<TopicPartition, Long>();
-        (isShared ? groups.shares().starts(name) : groups.committed(name))
+        (isShared ? admin.shareOffsets().starts(name) : admin.groupOffsets().committed(name))
                 .forEach((each, at) -> offsets.put(each, at.offset()));
         return offsets;
     }
@@ -102,8 +103,8 @@ public final class Group {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
-            Groups groups = cluster.admin().groups();
-            boolean isShared = cluster.admin().groups().shares().find(name) != null;
+            AdminGroups groups = cluster.admin().groups();
+            boolean isShared = cluster.admin().groups().findShare(name) != null;
             int count = offsets(cluster, name, isShared).size();
             if (!isShared) groups.describe(name);
             if (!Session.isConfirmed(terminal, given,

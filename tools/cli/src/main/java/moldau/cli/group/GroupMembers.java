@@ -7,7 +7,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.GroupDescription;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.TopicPartition;
 
 /// `moldau group members NAME`: who is in a group, what each has and, in a consumer group, is to have.
@@ -20,7 +20,7 @@ final class GroupMembers {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
         return Session.run(terminal, given, null, cluster -> {
-            var share = cluster.admin().groups().shares().find(name);
+            var share = cluster.admin().groups().findShare(name);
             if (share != null) return ShareGroupCommands.members(terminal, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
             if (given.get("-o", "").equals("json")) {

@@ -10,7 +10,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.Span;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.status.OffsetPlan;
 import moldau.status.OffsetPlan.Target;
@@ -74,7 +74,7 @@ final class GroupReset {
         return numbers;
     }
 
-    private static OffsetPlan plan(Arguments given, Admin admin, String name, ResetScope scope, Target target) {
+    private static OffsetPlan plan(Arguments given, ClusterAdmin admin, String name, ResetScope scope, Target target) {
         OffsetPlan plan = OffsetPlan.of(admin, name);
         Set<TopicPartition> partitions;
         try {

@@ -1,6 +1,6 @@
 package moldau.cli.group;
 
-import moldau.client.GroupDescription;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.TopicPartition;
 
 /// How far a group is in one partition, and who reads it.

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.status.GroupPosition;
 import moldau.status.LagCount;
@@ -22,7 +22,7 @@ import moldau.wire.message.MetadataResponse;
 
 /// The [GroupRow]s of groups, read with the same few requests for any number of them.
 public final class GroupRows {
-    private static final Groups.Committed NOTHING = new Groups.Committed(-1, -1, "");
+    private static final Committed NOTHING = new Committed(-1, -1, "");
     /// The ends are looked up again if a topic was deleted between two requests.
     private static final int ATTEMPTS_MAX = 3;
 
@@ -30,7 +30,7 @@ public final class GroupRows {
     private final Map<String, List<PartitionLag>> lags;
     private Map<String, MetadataResponse.Topic> topics;
 
-    private GroupRows(Admin admin, Collection<GroupDescription> groups, boolean needsLeaders) {
+    private GroupRows(ClusterAdmin admin, Collection<GroupDescription> groups, boolean needsLeaders) {
         positions = GroupPosition.ofAll(admin, groups);
         Collection<GroupPosition> found = positions.successes().values();
         var partitions = new TreeSet<TopicPartition>();
@@ -39,24 +39,24 @@ public final class GroupRows {
     }
 
     /// Reads the groups' offsets, and waits for the leaders of their partitions.
-    public static GroupRows read(Admin admin, Collection<GroupDescription> groups) {
+    public static GroupRows read(ClusterAdmin admin, Collection<GroupDescription> groups) {
         return new GroupRows(admin, groups, true);
     }
 
     /// As [#read], but the end of a partition without a leader is unknown, so that an outage does not hide the others.
-    public static GroupRows withGaps(Admin admin, Collection<GroupDescription> groups) {
+    public static GroupRows withGaps(ClusterAdmin admin, Collection<GroupDescription> groups) {
         return new GroupRows(admin, groups, false);
     }
 
-    private Map<TopicPartition, Long> ends(Admin admin, Set<TopicPartition> partitions, boolean needsLeaders) {
+    private Map<TopicPartition, Long> ends(ClusterAdmin admin, Set<TopicPartition> partitions, boolean needsLeaders) {
         List<String> names = partitions.stream().map(TopicPartition::topic).toList();
         for (int attempt = 1;; attempt++) {
-            topics = new BulkTopics(admin.links()).metadata(names).await().all();
+            topics = admin.topics().metadata(names).await().all();
             var measured = topics.values().stream().flatMap(topic -> topic.partitions().stream()
                     .filter(each -> needsLeaders || each.leaderId() >= 0)
                     .map(each -> new TopicPartition(topic.name(), each.partitionIndex())));
             try {
-                return admin.offsets(measured.filter(partitions::contains).toList(), Admin.LATEST);
+                return admin.offsets().at(measured.filter(partitions::contains).toList(), AdminOffsets.LATEST);
             } catch (Refused gone) {
                 if (gone.code() != Errors.UNKNOWN_TOPIC_OR_PARTITION || attempt == ATTEMPTS_MAX) throw gone;
             }

@@ -7,8 +7,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.GroupConversion;
 import moldau.status.DeadLetterSetup;
 import moldau.status.GroupPosition;
 import moldau.status.LagCount;
@@ -29,7 +29,7 @@ final class ShareGroupCommands {
         lags.forEach(lag -> {
             TopicPartition each = lag.partition();
             long members =
-                    group.members().stream().filter(member -> ShareGroups.assigned(member).contains(each)).count();
+                    group.members().stream().filter(member -> GroupConversion.assigned(member).contains(each)).count();
             table.row(each.topic(), each.partition(), Group.dash(lag.offset()), Group.dash(lag.records()), members);
             if (!isJson) return;
             terminal.out().println(new JsonObject().with("group", group.groupId()).with("type", "share")
@@ -52,7 +52,7 @@ final class ShareGroupCommands {
     static int members(Terminal terminal, ShareGroupDescribeResponse.Group group, boolean isJson) {
         var table = new Table("MEMBER", "CLIENT", "HOST", "EPOCH", "HAS");
         for (ShareGroupDescribeResponse.Member each : group.members()) {
-            List<TopicPartition> has = List.copyOf(ShareGroups.assigned(each));
+            List<TopicPartition> has = List.copyOf(GroupConversion.assigned(each));
             table.row(each.memberId(), each.clientId(), each.clientHost(), each.memberEpoch(),
                     GroupMembers.partitions(has));
             if (!isJson) continue;

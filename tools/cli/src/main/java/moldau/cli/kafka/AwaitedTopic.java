@@ -23,11 +23,11 @@ final class AwaitedTopic {
 
     /// Call this between polls.
     void look() {
-        long nowMs = cluster.admin().links().nowMs();
+        long nowMs = cluster.admin().nowMs();
         if (isAssigned || nowMs - lastMs < EVERY_MS) return;
         lastMs = nowMs;
         try {
-            if (cluster.admin().topic(topic) == null) return;
+            if (cluster.admin().topics().find(topic) == null) return;
         } catch (Unreachable _) {
             // The consumer outlasts an outage.
             return;

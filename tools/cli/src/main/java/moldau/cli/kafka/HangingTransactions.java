@@ -15,8 +15,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
-import moldau.client.engine.admin.BulkTransactions;
+import moldau.client.engine.admin.AdminTransactions;
+import moldau.client.engine.admin.AdminTransactions;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 import moldau.wire.message.MetadataResponse;
 
@@ -38,7 +38,7 @@ final class HangingTransactions {
         }
         long nowMs = System.currentTimeMillis();
         long sinceMs = nowMs - TimeUnit.MINUTES.toMillis(given.integer("--max-transaction-timeout", MINUTES_MAX));
-        int broker = given.integer("--broker-id", TransactionStates.LEADER);
+        int broker = given.integer("--broker-id", AdminTransactions.LEADER);
         var table = new TabbedTable("Topic", "Partition", "ProducerId", "ProducerEpoch", "CoordinatorEpoch",
                 "StartOffset", "LastTimestamp", "Duration(min)");
         for (Open each : hanging(open(partitions(given, cluster), broker, sinceMs, cluster), cluster)) {
@@ -54,7 +54,7 @@ final class HangingTransactions {
         String topic = given.get("--topic", null);
         if (given.has("--partition")) return List.of(new TopicPartition(topic, given.integer("--partition", 0)));
         List<MetadataResponse.Topic> topics =
-                topic == null ? cluster.admin().topics() : List.of(cluster.topic(topic));
+                topic == null ? cluster.admin().topics().list() : List.of(cluster.topic(topic));
         var found = new ArrayList<TopicPartition>();
         for (MetadataResponse.Topic each : topics) {
             for (var partition : each.partitions()) {
@@ -67,7 +67,7 @@ final class HangingTransactions {
     }
 
     private static List<Open> open(List<TopicPartition> partitions, int broker, long sinceMs, ClusterClients cluster) {
-        var producers = new BulkTransactions(cluster.admin().links()).producersOfLed(partitions, broker);
+        var producers = cluster.admin().transactions().producersOfLed(partitions, broker);
         var open = new ArrayList<Open>();
         for (TopicPartition partition : partitions) {
             try {
@@ -77,7 +77,7 @@ final class HangingTransactions {
                 }
             } catch (Refused e) {
                 throw Failure.of(Exit.FAILED, "", "Failed to describe producers for " + partitions.size()
-                        + " partitions on broker " + (broker == TransactionStates.LEADER ? "leader" : broker)
+                        + " partitions on broker " + (broker == AdminTransactions.LEADER ? "leader" : broker)
                         + ": " + Tool.words(e));
             }
         }
@@ -87,9 +87,9 @@ final class HangingTransactions {
     private static List<Open> hanging(List<Open> open, ClusterClients cluster) {
         Set<Long> ids = new HashSet<>();
         for (Open each : open) ids.add(each.producer().producerId());
-        Map<Long, TransactionStates.Described> known = cluster.admin().transactions().known(ids);
+        Map<Long, AdminTransactions.Described> known = cluster.admin().transactions().known(ids);
         return open.stream().filter(each -> {
-            TransactionStates.Described its = known.get(each.producer().producerId());
+            AdminTransactions.Described its = known.get(each.producer().producerId());
             return its == null || !its.has(each.partition());
         }).toList();
     }

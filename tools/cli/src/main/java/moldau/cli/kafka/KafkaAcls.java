@@ -189,9 +189,9 @@ final class KafkaAcls {
         AclFlaws flaws = AclFlaws.of(cluster.admin());
         rules.values().stream().flatMap(Set::stream).flatMap(each -> flaws.find(each.principal, each.host).stream())
                 .distinct().forEach(flaw -> terminal.err().println("warning " + flaw.text()));
-        var links = cluster.admin().links();
+        var admin = cluster.admin();
         rules.forEach((resource, entries) -> {
-            List<Acl> there = Rules.find(links, resource.any());
+            List<Acl> there = Rules.find(admin, resource.any());
             var missing = new ArrayList<Entry>();
             for (Entry each : entries) {
                 if (!there.contains(resource.with(each))) missing.add(each);
@@ -199,21 +199,21 @@ final class KafkaAcls {
             }
             if (missing.isEmpty()) return;
             terminal.out().println("Adding ACLs for resource `" + resource + "`: \n " + lines(missing) + "\n");
-            Rules.add(links, missing.stream().map(resource::with).toList());
+            Rules.add(admin, missing.stream().map(resource::with).toList());
         });
     }
 
     private void remove(ClusterClients cluster) {
-        var links = cluster.admin().links();
+        var admin = cluster.admin();
         rules().forEach((resource, entries) -> {
             if (entries.isEmpty()) {
                 if (isConfirmed("Are you sure you want to delete all ACLs for resource filter `" + resource
                         + "`? (y/n)")) {
-                    Rules.remove(links, List.of(resource.any()));
+                    Rules.remove(admin, List.of(resource.any()));
                 }
             } else if (isConfirmed("Are you sure you want to remove ACLs: \n " + lines(entries)
                     + "\n from resource filter `" + resource + "`? (y/n)")) {
-                Rules.remove(links, entries.stream().map(resource::only).toList());
+                Rules.remove(admin, entries.stream().map(resource::only).toList());
             }
         });
     }
@@ -228,11 +228,11 @@ final class KafkaAcls {
     }
 
     private void list(ClusterClients cluster) {
-        var links = cluster.admin().links();
+        var admin = cluster.admin();
         Set<Resource> wanted = resources(false);
         var found = new LinkedHashSet<Acl>();
-        if (wanted.isEmpty()) found.addAll(Rules.find(links, Rules.ALL));
-        for (Resource each : wanted) found.addAll(Rules.find(links, each.any()));
+        if (wanted.isEmpty()) found.addAll(Rules.find(admin, Rules.ALL));
+        for (Resource each : wanted) found.addAll(Rules.find(admin, each.any()));
         if (!given.has("--principal")) {
             print(found, null);
             return;

@@ -14,7 +14,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.Node;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.Api;
 import moldau.wire.message.ApiVersionsResponse;
 
@@ -26,8 +26,8 @@ final class KafkaBrokerApiVersions {
         Arguments given = Tool.read(terminal, Tool.grammar("kafka-broker-api-versions.sh"), words);
         if (given == null) return Exit.OK;
         try (ClusterClients cluster = Tool.open(terminal, given)) {
-            Links links = cluster.admin().links();
-            print(terminal.out(), links, links.metadata(List.of(), false).brokers().stream()
+            ClusterAdmin admin = cluster.admin();
+            print(terminal.out(), admin, admin.nodes().metadata().brokers().stream()
                     .map(each -> new Node(each.nodeId(), each.host(), each.port(), each.rack())).toList());
             return Exit.OK;
         } catch (Refused | Unreachable e) {
@@ -36,9 +36,10 @@ final class KafkaBrokerApiVersions {
     }
 
     /// Asks all nodes at once, and prints their versions in order.
-    static void print(PrintStream out, Links links, List<Node> nodes) {
-        var asked = nodes.stream().map(each -> links.askVersions(new Endpoint(each.host(), each.port()))).toList();
-        for (int i = 0; i < nodes.size(); i++) print(out, nodes.get(i), links.await(asked.get(i)).values());
+    static void print(PrintStream out, ClusterAdmin admin, List<Node> nodes) {
+        List<Endpoint> addresses = nodes.stream().map(each -> new Endpoint(each.host(), each.port())).toList();
+        var versions = admin.nodes().apiVersions(addresses);
+        for (int i = 0; i < nodes.size(); i++) print(out, nodes.get(i), versions.get(addresses.get(i)).values());
     }
 
     private static void print(PrintStream out, Node node, Collection<ApiVersionsResponse.ApiVersion> versions) {

@@ -14,12 +14,8 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.Node;
-import moldau.wire.Errors;
+import moldau.client.engine.admin.AdminRequest;
 import moldau.wire.message.DescribeClusterResponse;
-import moldau.wire.message.UnregisterBrokerRequest;
-import moldau.wire.message.UnregisterBrokerResponse;
-import moldau.wire.message.UnregisterControllerRequest;
-import moldau.wire.message.UnregisterControllerResponse;
 
 /// `kafka-cluster.sh`: the cluster's id, its nodes' addresses and apis, and forgetting a node. Controllers
 /// can be asked too (KIP-919).
@@ -42,7 +38,7 @@ final class KafkaCluster {
                 given.has("--config") ? "--config" : "--command-config")) {
             switch (verb) {
                 case "cluster-id" -> terminal.out().println(
-                        "Cluster ID: " + cluster.admin().describeCluster().clusterId());
+                        "Cluster ID: " + cluster.admin().nodes().describe().clusterId());
                 case "list-endpoints" -> endpoints(terminal.out(), given, cluster);
                 case "api-versions" -> apiVersions(terminal.out(), cluster);
                 case "unregister-controller" -> {
@@ -92,7 +88,7 @@ final class KafkaCluster {
         if (areControllers && withFenced) {
             throw Failure.usage("--include-fenced-brokers works only with --bootstrap-server.");
         }
-        var nodes = new ArrayList<>(cluster.admin().describeCluster(withFenced).brokers());
+        var nodes = new ArrayList<>(cluster.admin().nodes().describe(withFenced, false).brokers());
         nodes.sort((a, b) -> Integer.compare(a.brokerId(), b.brokerId()));
         int host = 9;
         int rack = 10;
@@ -111,26 +107,28 @@ final class KafkaCluster {
     }
 
     private static void apiVersions(PrintStream out, ClusterClients cluster) {
-        var nodes = new ArrayList<>(cluster.admin().describeCluster().brokers());
+        var nodes = new ArrayList<>(cluster.admin().nodes().describe().brokers());
         nodes.sort((a, b) -> Integer.compare(a.brokerId(), b.brokerId()));
-        KafkaBrokerApiVersions.print(out, cluster.admin().links(), nodes.stream()
+        KafkaBrokerApiVersions.print(out, cluster.admin(), nodes.stream()
                 .map(it -> new Node(it.brokerId(), it.host(), it.port(), it.rack(), it.isFenced())).toList());
     }
 
     static void unregisterController(ClusterClients cluster, int id) {
-        var answer = cluster.admin().links()
-                .askAny(new UnregisterControllerRequest(id), UnregisterControllerResponse.class);
-        if (answer.errorCode() != Errors.NONE) {
-            throw new Refused(answer.errorCode(), "", answer.errorMessage());
+        awaitWithoutSubject(cluster.admin().nodes().unregisterControllerRequest(id));
+    }
+
+    /// Apache Kafka's tool prints only the cluster's message.
+    private static void awaitWithoutSubject(AdminRequest<?> request) {
+        try {
+            request.await();
+        } catch (Refused refused) {
+            throw refused.about("");
         }
     }
 
     private static void unregister(Terminal terminal, Arguments given, ClusterClients cluster) {
         int id = (int) given.number("--id", -1);
-        var answer = cluster.admin().links().askAny(new UnregisterBrokerRequest(id), UnregisterBrokerResponse.class);
-        if (answer.errorCode() != Errors.NONE) {
-            throw new Refused(answer.errorCode(), "", answer.errorMessage());
-        }
+        awaitWithoutSubject(cluster.admin().nodes().unregisterBrokerRequest(id));
         terminal.out().println("Broker " + id + " is no longer registered.");
     }
 }

@@ -19,11 +19,11 @@ import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.status.DeadLetterSetup;
 import moldau.wire.Errors;
 import moldau.wire.inventory.TopicState;
@@ -213,11 +213,11 @@ final class KafkaConfigs {
     private static List<Entity> entities(Arguments given, String type, ClusterClients cluster) {
         String kind = type.substring(0, type.length() - 1);
         byte number = switch (type) {
-            case "topics" -> Admin.TOPIC;
-            case "brokers" -> Admin.BROKER;
-            case "broker-loggers" -> Admin.BROKER_LOGGER;
-            case "groups" -> Admin.GROUP;
-            case "client-metrics" -> Admin.CLIENT_METRICS;
+            case "topics" -> AdminConfigs.TOPIC;
+            case "brokers" -> AdminConfigs.BROKER;
+            case "broker-loggers" -> AdminConfigs.BROKER_LOGGER;
+            case "groups" -> AdminConfigs.GROUP;
+            case "client-metrics" -> AdminConfigs.CLIENT_METRICS;
             default -> throw new AssertionError(type + " have quotas, and no settings");
         };
         String name = given.has("--entity-default") || given.has("--broker-defaults")
@@ -233,13 +233,15 @@ final class KafkaConfigs {
             return List.of(new Entity(number, kind, name));
         }
         List<Entity> all = new ArrayList<>();
-        if (number == Admin.TOPIC) {
-            for (MetadataResponse.Topic each : cluster.admin().topics()) all.add(new Entity(number, kind, each.name()));
-        } else if (number == Admin.BROKER) {
+        if (number == AdminConfigs.TOPIC) {
+            for (MetadataResponse.Topic each : cluster.admin().topics().list()) {
+                all.add(new Entity(number, kind, each.name()));
+            }
+        } else if (number == AdminConfigs.BROKER) {
             for (String each : nodes(cluster)) all.add(new Entity(number, kind, each));
             all.add(new Entity(number, kind, ""));
-        } else if (number == Admin.GROUP || number == Admin.CLIENT_METRICS) {
-            for (String each : cluster.admin().configured(number)) all.add(new Entity(number, kind, each));
+        } else if (number == AdminConfigs.GROUP || number == AdminConfigs.CLIENT_METRICS) {
+            for (String each : cluster.admin().configs().configured(number)) all.add(new Entity(number, kind, each));
         }
         return all;
     }
@@ -247,7 +249,7 @@ final class KafkaConfigs {
     /// Ids of the brokers, or of the controllers where those are asked.
     private static List<String> nodes(ClusterClients cluster) {
         var ids = new TreeSet<Integer>();
-        for (var each : cluster.admin().describeCluster().brokers()) ids.add(each.brokerId());
+        for (var each : cluster.admin().nodes().describe().brokers()) ids.add(each.brokerId());
         return ids.stream().map(String::valueOf).toList();
     }
 
@@ -256,10 +258,10 @@ final class KafkaConfigs {
         List<String> named = entities.stream().map(Entity::name).filter(each -> !each.isEmpty()).toList();
         if (named.isEmpty()) return entities;
         Set<String> found = Set.copyOf(switch (entities.getFirst().type()) {
-            case Admin.TOPIC -> new BulkTopics(cluster.admin().links()).partitions(named).await()
+            case AdminConfigs.TOPIC -> cluster.admin().topics().partitions(named).await()
                     .allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION).keySet();
-            case Admin.BROKER, Admin.BROKER_LOGGER -> nodes(cluster);
-            case Admin.CLIENT_METRICS -> cluster.admin().configured(Admin.CLIENT_METRICS);
+            case AdminConfigs.BROKER, AdminConfigs.BROKER_LOGGER -> nodes(cluster);
+            case AdminConfigs.CLIENT_METRICS -> cluster.admin().configs().configured(AdminConfigs.CLIENT_METRICS);
             default -> named;
         });
         return entities.stream().filter(each -> each.name().isEmpty() || found.contains(each.name())).toList();
@@ -267,11 +269,11 @@ final class KafkaConfigs {
 
     private static void describe(PrintStream out, Arguments given, ClusterClients cluster, List<Entity> entities) {
         // Each window is printed before the next is read, because the settings of all topics may not fit the heap.
-        for (List<Entity> some : entities.stream().gather(Gatherers.windowFixed(BulkConfigs.DESCRIBED_MAX)).toList()) {
+        for (List<Entity> some : entities.stream().gather(Gatherers.windowFixed(AdminConfigs.DESCRIBED_MAX)).toList()) {
             var existing = new LinkedHashSet<>(existing(cluster, some));
-            var detail = new BulkConfigs.Detail(null, true, false);
-            var found = new BulkConfigs(cluster.admin().links())
-                    .describe(existing, it -> new BulkConfigs.Resource(it.type(), it.name()), detail).await();
+            var detail = new AdminConfigs.Detail(null, true, false);
+            var found = cluster.admin().configs()
+                    .describe(existing, it -> new AdminConfigs.Resource(it.type(), it.name()), detail).await();
             for (Entity each : some) {
                 if (existing.contains(each)) print(out, given, each, found.get(each));
                 else out.println("The " + each.kind() + " '" + each.name()
@@ -301,11 +303,11 @@ final class KafkaConfigs {
 
     private static boolean isOwn(Entity entity, String source) {
         return switch (entity.type()) {
-            case Admin.TOPIC -> source.equals("DYNAMIC_TOPIC_CONFIG");
-            case Admin.BROKER -> source.equals(
+            case AdminConfigs.TOPIC -> source.equals("DYNAMIC_TOPIC_CONFIG");
+            case AdminConfigs.BROKER -> source.equals(
                     entity.name().isEmpty() ? "DYNAMIC_DEFAULT_BROKER_CONFIG" : "DYNAMIC_BROKER_CONFIG");
-            case Admin.GROUP -> source.equals("DYNAMIC_GROUP_CONFIG");
-            case Admin.CLIENT_METRICS -> source.equals("DYNAMIC_CLIENT_METRICS_CONFIG");
+            case AdminConfigs.GROUP -> source.equals("DYNAMIC_GROUP_CONFIG");
+            case AdminConfigs.CLIENT_METRICS -> source.equals("DYNAMIC_CLIENT_METRICS_CONFIG");
             default -> source.equals("DYNAMIC_BROKER_LOGGER_CONFIG");
         };
     }
@@ -325,17 +327,17 @@ final class KafkaConfigs {
         return unset;
     }
 
-    private static void alter(Terminal terminal, Arguments given, Admin admin, Entity entity) {
+    private static void alter(Terminal terminal, Arguments given, ClusterAdmin admin, Entity entity) {
         Map<String, String> set = set(given);
         List<String> unset = unset(given);
-        var changes = new ArrayList<Admin.ConfigOp>();
-        set.forEach((key, value) -> changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
-        for (String key : unset) changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
-        admin.alterConfigs(entity.type(), entity.name(), changes);
+        var changes = new ArrayList<ConfigOp>();
+        set.forEach((key, value) -> changes.add(new ConfigOp(key, ConfigOp.SET, value)));
+        for (String key : unset) changes.add(new ConfigOp(key, ConfigOp.DELETE, null));
+        admin.configs().alter(entity.type(), entity.name(), changes);
         terminal.out().println("Completed updating "
                 + (entity.name().isEmpty() ? "default config for " + entity.kind() + "s in the cluster."
                 : "config for " + entity.text() + "."));
-        if (entity.type() != Admin.GROUP || given.has("--bootstrap-controller")) return;
+        if (entity.type() != AdminConfigs.GROUP || given.has("--bootstrap-controller")) return;
         String flaw = DeadLetterSetup.flawOfName(admin, set.getOrDefault(DeadLetterSetup.TOPIC, ""));
         if (flaw != null) terminal.err().println("Warning: " + Printable.escape(flaw));
     }

@@ -15,17 +15,9 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
-import moldau.wire.Errors;
+import moldau.client.common.security.auth.KafkaPrincipal;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.acl.PrincipalName;
-import moldau.wire.message.CreateDelegationTokenRequest;
-import moldau.wire.message.CreateDelegationTokenResponse;
-import moldau.wire.message.DescribeDelegationTokenRequest;
-import moldau.wire.message.DescribeDelegationTokenResponse;
-import moldau.wire.message.ExpireDelegationTokenRequest;
-import moldau.wire.message.ExpireDelegationTokenResponse;
-import moldau.wire.message.RenewDelegationTokenRequest;
-import moldau.wire.message.RenewDelegationTokenResponse;
 
 /// `kafka-delegation-tokens.sh`: creates, renews, expires and describes delegation tokens (KIP-48).
 final class KafkaDelegationTokens {
@@ -36,16 +28,13 @@ final class KafkaDelegationTokens {
 
     private final Arguments given;
     private final PrintStream out;
-    private final Links links;
+    private final ClusterAdmin admin;
 
-    private KafkaDelegationTokens(Arguments given, PrintStream out, Links links) {
+    private KafkaDelegationTokens(Arguments given, PrintStream out, ClusterAdmin admin) {
         this.given = given;
         this.out = out;
-        this.links = links;
+        this.admin = admin;
     }
-
-    /// A principal from the command line, such as `User:alice`.
-    private record Principal(String type, String name) {}
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Tool.readAny(terminal, Tool.grammar(
@@ -68,7 +57,7 @@ final class KafkaDelegationTokens {
         if (given.has("--renew")) Tool.needs(given, "--hmac", "--renew-time-period");
         if (given.has("--expire")) Tool.needs(given, "--hmac", "--expiry-time-period");
         try (ClusterClients cluster = Tool.open(terminal, given)) {
-            new KafkaDelegationTokens(given, terminal.out(), cluster.admin().links()).run();
+            new KafkaDelegationTokens(given, terminal.out(), cluster.admin()).run();
             return Exit.OK;
         } catch (Refused | Unreachable e) {
             return Tool.failed(terminal, "Error while executing delegation token command : ", e);
@@ -83,19 +72,12 @@ final class KafkaDelegationTokens {
     }
 
     private void create() {
-        List<Principal> renewers = principals("--renewer-principal");
+        List<KafkaPrincipal> renewers = principals("--renewer-principal");
         long lifeMs = given.number("--max-life-time-period", -1);
         out.println("Calling create token operation with renewers :" + texts(renewers)
                 + " , max-life-time-period :" + lifeMs);
-        List<Principal> owners = principals("--owner-principal");
-        var request = CreateDelegationTokenRequest.DEFAULT.withMaxLifetimeMs(lifeMs).withRenewers(renewers.stream()
-                .map(each -> new CreateDelegationTokenRequest.Renewer(each.type, each.name)).toList());
-        if (!owners.isEmpty()) {
-            request = request.withOwnerPrincipalType(owners.getFirst().type)
-                    .withOwnerPrincipalName(owners.getFirst().name);
-        }
-        var made = links.askAny(request, CreateDelegationTokenResponse.class);
-        check(made.errorCode());
+        List<KafkaPrincipal> owners = principals("--owner-principal");
+        var made = admin.tokens().create(owners.isEmpty() ? null : owners.getFirst(), renewers, lifeMs);
         out.println("Created delegation token with tokenId : " + made.tokenId());
         head();
         row(made.tokenId(), made.hmac(), made.principalType() + ":" + made.principalName(),
@@ -107,43 +89,32 @@ final class KafkaDelegationTokens {
         String hmac = given.get("--hmac", "");
         long periodMs = given.number("--renew-time-period", -1);
         out.println("Calling renew token operation with hmac :" + hmac + " , renew-time-period :" + periodMs);
-        var answer = links.askAny(
-                new RenewDelegationTokenRequest(bytes(hmac), periodMs), RenewDelegationTokenResponse.class);
-        check(answer.errorCode());
-        out.println("Completed renew operation. New expiry date : " + time(answer.expiryTimestampMs()));
+        long expiryMs = admin.tokens().renew(bytes(hmac), periodMs);
+        out.println("Completed renew operation. New expiry date : " + time(expiryMs));
     }
 
     private void expire() {
         String hmac = given.get("--hmac", "");
         long periodMs = given.number("--expiry-time-period", -1);
         out.println("Calling expire token operation with hmac :" + hmac + " , expire-time-period :" + periodMs);
-        var answer = links.askAny(
-                new ExpireDelegationTokenRequest(bytes(hmac), periodMs), ExpireDelegationTokenResponse.class);
-        check(answer.errorCode());
-        out.println("Completed expire operation. New expiry date : " + time(answer.expiryTimestampMs()));
+        long expiryMs = admin.tokens().expire(bytes(hmac), periodMs);
+        out.println("Completed expire operation. New expiry date : " + time(expiryMs));
     }
 
     private void describe() {
-        List<Principal> owners = principals("--owner-principal");
+        List<KafkaPrincipal> owners = principals("--owner-principal");
         out.println(owners.isEmpty() ? "Calling describe token operation for current user."
                 : "Calling describe token operation for owners: " + texts(owners));
-        var answer = links.askAny(new DescribeDelegationTokenRequest(owners.isEmpty() ? null : owners.stream()
-                .map(each -> new DescribeDelegationTokenRequest.Owner(each.type, each.name)).toList()),
-                DescribeDelegationTokenResponse.class);
-        check(answer.errorCode());
-        out.println("Total number of tokens : " + answer.tokens().size());
+        var tokens = admin.tokens().describe(owners.isEmpty() ? null : owners);
+        out.println("Total number of tokens : " + tokens.size());
         head();
-        for (var each : answer.tokens()) {
+        for (var each : tokens) {
             row(each.tokenId(), each.hmac(), each.principalType() + ":" + each.principalName(),
                     each.tokenRequesterPrincipalType() + ":" + each.tokenRequesterPrincipalName(),
                     texts(each.renewers().stream()
-                            .map(one -> new Principal(one.principalType(), one.principalName())).toList()),
+                            .map(one -> new KafkaPrincipal(one.principalType(), one.principalName())).toList()),
                     each.issueTimestamp(), each.expiryTimestamp(), each.maxTimestamp());
         }
-    }
-
-    private static void check(short error) {
-        if (error != Errors.NONE) throw new Refused(error, "", null);
     }
 
     private void head() {
@@ -167,20 +138,20 @@ final class KafkaDelegationTokens {
         }
     }
 
-    private List<Principal> principals(String option) {
-        var principals = new ArrayList<Principal>();
+    private List<KafkaPrincipal> principals(String option) {
+        var principals = new ArrayList<KafkaPrincipal>();
         for (String each : given.all(option)) {
             PrincipalName parsed = PrincipalName.parse(each);
             if (parsed == null) {
                 throw given.grammar().misused(
                         "expected a string in format principalType:principalName but got " + each);
             }
-            principals.add(new Principal(parsed.type(), parsed.name()));
+            principals.add(new KafkaPrincipal(parsed.type(), parsed.name()));
         }
         return principals;
     }
 
-    private static String texts(List<Principal> principals) {
-        return principals.stream().map(each -> each.type + ":" + each.name).toList().toString();
+    private static String texts(List<KafkaPrincipal> principals) {
+        return principals.stream().map(KafkaPrincipal::toString).toList().toString();
     }
 }

@@ -3,6 +3,7 @@ package moldau.cli.kafka;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import moldau.cli.kafka.tool.PlanValues;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.kafka.tool.ToolFile;
@@ -14,7 +15,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.wire.Errors;
+import moldau.client.engine.admin.KeyedResults;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -40,11 +41,11 @@ final class KafkaDeleteRecords {
         Map<TopicPartition, Long> before = file(given.get("--offset-json-file", ""));
         try (ClusterClients cluster = Tool.open(terminal, given)) {
             terminal.out().println("Executing records delete operation");
-            var done = cluster.admin().deleteRecords(before);
+            var done = cluster.admin().offsets().deleteRecords(before).await();
             terminal.out().println("Records delete operation completed:");
-            done.forEach((at, answer) -> terminal.out().println("partition: " + at
-                    + (answer.errorCode() == Errors.NONE ? "\tlow_watermark: " + answer.lowWatermark()
-                            : "\terror: " + Errors.message(answer.errorCode()))));
+            for (TopicPartition each : new TreeSet<>(before.keySet())) {
+                terminal.out().println("partition: " + each + "\t" + outcome(done, each));
+            }
             return Exit.OK;
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", e.getMessage());
@@ -109,5 +110,13 @@ final class KafkaDeleteRecords {
             if (!hasPartitions) throw Failure.usage("Missing partitions field");
         }
         return before;
+    }
+
+    private static String outcome(KeyedResults<TopicPartition, Long> done, TopicPartition partition) {
+        try {
+            return "low_watermark: " + done.get(partition);
+        } catch (Refused refused) {
+            return "error: " + refused.words();
+        }
     }
 }

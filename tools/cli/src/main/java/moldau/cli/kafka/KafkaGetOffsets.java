@@ -44,7 +44,7 @@ final class KafkaGetOffsets {
         Predicate<TopicPartition> wanted = wanted(given);
         try (ClusterClients cluster = Tool.open(terminal, given)) {
             Map<TopicPartition, Long> asked = new TreeMap<>();
-            for (MetadataResponse.Topic topic : cluster.admin().topics()) {
+            for (MetadataResponse.Topic topic : cluster.admin().topics().list()) {
                 if (given.has("--exclude-internal-topics") && topic.isInternal()) continue;
                 for (MetadataResponse.Partition each : topic.partitions()) {
                     var at = new TopicPartition(topic.name(), each.partitionIndex());
@@ -57,7 +57,7 @@ final class KafkaGetOffsets {
                 terminal.err().println(ERROR + "Could not match any topic-partitions with the specified filters");
                 return Exit.FAILED;
             }
-            cluster.admin().offsets(asked).forEach((at, found) -> {
+            cluster.admin().offsets().at(asked).forEach((at, found) -> {
                 if (found.offset() < 0) return;
                 terminal.out().println(at.topic() + ":" + at.partition() + ":" + found.offset());
             });

@@ -15,7 +15,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Quorum;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.Uuid;
@@ -89,15 +89,15 @@ final class KafkaMetadataQuorum {
         if (!status && !given.has("--replication")) {
             throw Failure.usage("describe needs --status or --replication.");
         }
-        Quorum.Status quorum = cluster.admin().quorum().describe();
+        AdminQuorum.Status quorum = cluster.admin().quorum().describe();
         if (status) status(out, cluster, quorum);
         else replication(out, given.has("--human-readable"), quorum);
     }
 
-    private static void status(PrintStream out, ClusterClients cluster, Quorum.Status quorum) {
+    private static void status(PrintStream out, ClusterClients cluster, AdminQuorum.Status quorum) {
         var partition = quorum.partition();
         String format = "%-24s%s%n";
-        out.printf(format, "ClusterId:", cluster.admin().describeCluster().clusterId());
+        out.printf(format, "ClusterId:", cluster.admin().nodes().describe().clusterId());
         out.printf(format, "LeaderId:", partition.leaderId());
         out.printf(format, "LeaderEpoch:", partition.leaderEpoch());
         out.printf(format, "HighWatermark:", partition.highWatermark());
@@ -107,7 +107,7 @@ final class KafkaMetadataQuorum {
         out.printf(format, "CurrentObservers:", nodes(partition.observers(), quorum));
     }
 
-    private static String nodes(List<DescribeQuorumResponse.ReplicaState> replicas, Quorum.Status quorum) {
+    private static String nodes(List<DescribeQuorumResponse.ReplicaState> replicas, AdminQuorum.Status quorum) {
         var all = new ArrayList<String>();
         for (var each : replicas) {
             var endpoints = new ArrayList<String>();
@@ -125,7 +125,7 @@ final class KafkaMetadataQuorum {
         return all.toString();
     }
 
-    private static void replication(PrintStream out, boolean isHuman, Quorum.Status quorum) {
+    private static void replication(PrintStream out, boolean isHuman, AdminQuorum.Status quorum) {
         var partition = quorum.partition();
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("NodeId", "DirectoryId", "LogEndOffset", "Lag", "LastFetchTimestamp",

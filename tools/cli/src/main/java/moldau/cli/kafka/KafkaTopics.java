@@ -13,10 +13,10 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminTopics;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.CreateTopicsRequest;
@@ -112,7 +112,7 @@ final class KafkaTopics {
 
     private static void act(Terminal terminal, Arguments given, ClusterClients cluster) {
         PrintStream out = terminal.out();
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         if (given.has("--create")) {
             create(out, given, admin);
             return;
@@ -133,27 +133,27 @@ final class KafkaTopics {
         if (given.has("--describe")) {
             TopicDescriptions.print(terminal, given, admin, topics.stream().map(MetadataResponse.Topic::name).toList());
         } else if (given.has("--delete")) {
-            new BulkTopics(admin.links()).deleteAll(topics.stream().map(MetadataResponse.Topic::name).toList()).all();
+            admin.topics().deleteAll(topics.stream().map(MetadataResponse.Topic::name).toList()).all();
         } else {
-            var growths = new LinkedHashMap<String, BulkTopics.Growth>();
+            var growths = new LinkedHashMap<String, AdminTopics.Growth>();
             for (MetadataResponse.Topic each : topics) {
                 List<List<Integer>> assignment = assignment(given);
                 int old = each.partitions().size();
-                growths.put(each.name(), new BulkTopics.Growth(given.integer("--partitions", old),
+                growths.put(each.name(), new AdminTopics.Growth(given.integer("--partitions", old),
                         assignment.size() > old ? assignment.subList(old, assignment.size()) : null));
             }
-            new BulkTopics(admin.links()).createPartitions(growths, false).await().all();
+            admin.topics().createPartitions(growths, false).await().all();
         }
     }
 
-    private static void create(PrintStream out, Arguments given, Admin admin) {
+    private static void create(PrintStream out, Arguments given, ClusterAdmin admin) {
         String name = given.get("--topic", "");
         if (name.indexOf('.') >= 0 || name.indexOf('_') >= 0) {
             out.println("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore"
                     + " ('_') could collide. To avoid issues it is best to use either, but not both.");
         }
         try {
-            admin.createTopic(wanted(name, given), false);
+            admin.topics().create(wanted(name, given), false);
         } catch (Refused refused) {
             if (refused.code() == Errors.TOPIC_ALREADY_EXISTS && given.has("--if-not-exists")) return;
             throw refused;
@@ -205,11 +205,11 @@ final class KafkaTopics {
         return partitions;
     }
 
-    private static List<MetadataResponse.Topic> topics(Arguments given, Admin admin) {
+    private static List<MetadataResponse.Topic> topics(Arguments given, ClusterAdmin admin) {
         Pattern wanted = given.has("--topic") ? pattern(given.get("--topic", "")) : null;
         Uuid id = given.has("--topic-id") ? Uuid.parse(given.get("--topic-id", "")) : null;
         var found = new ArrayList<MetadataResponse.Topic>();
-        for (MetadataResponse.Topic each : admin.topics()) {
+        for (MetadataResponse.Topic each : admin.topics().list()) {
             boolean isWanted = id != null ? each.topicId().equals(id)
                     : wanted == null || wanted.matcher(each.name()).matches();
             if (isWanted && !(given.has("--exclude-internal") && each.isInternal())) found.add(each);

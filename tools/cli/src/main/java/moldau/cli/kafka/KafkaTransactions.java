@@ -13,10 +13,9 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminTransactions;
 import moldau.wire.message.DescribeProducersResponse;
-import moldau.wire.message.ListTransactionsRequest;
 
 /// `kafka-transactions.sh`: lists, describes and aborts transactions.
 final class KafkaTransactions {
@@ -38,7 +37,7 @@ final class KafkaTransactions {
         Arguments given = read(terminal, verb, parts.after());
         if (given == null) return Exit.OK;
         try (ClusterClients cluster = Tool.open(terminal, where)) {
-            TransactionStates states = cluster.admin().transactions();
+            AdminTransactions states = cluster.admin().transactions();
             switch (verb) {
                 case "list" -> list(terminal, given, states);
                 case "describe" -> describe(terminal, given.get("--transactional-id", ""), states);
@@ -108,13 +107,12 @@ final class KafkaTransactions {
         return Failure.of(Exit.FAILED, "", what + ": " + Tool.words(why));
     }
 
-    private static void list(Terminal terminal, Arguments given, TransactionStates states) {
-        var request = ListTransactionsRequest.DEFAULT
-                .withDurationFilter(given.number("--duration-filter", -1))
-                .withTransactionalIdPattern(given.get("--transactional-id-pattern", null));
+    private static void list(Terminal terminal, Arguments given, AdminTransactions states) {
+        var filter = new AdminTransactions.Filter(List.of(), List.of(), given.number("--duration-filter", -1),
+                given.get("--transactional-id-pattern", null));
         var table = new TabbedTable("TransactionalId", "Coordinator", "ProducerId", "TransactionState");
         try {
-            for (var each : states.list(request)) {
+            for (var each : states.list(filter)) {
                 table.row(each.transaction().transactionalId(), each.coordinator(), each.transaction().producerId(),
                         each.transaction().transactionState());
             }
@@ -124,8 +122,8 @@ final class KafkaTransactions {
         table.print(terminal.out());
     }
 
-    private static void describe(Terminal terminal, String id, TransactionStates states) {
-        TransactionStates.Described found;
+    private static void describe(Terminal terminal, String id, AdminTransactions states) {
+        AdminTransactions.Described found;
         try {
             found = states.describe(id);
         } catch (Refused e) {
@@ -150,24 +148,24 @@ final class KafkaTransactions {
         return new TopicPartition(given.get("--topic", ""), given.integer("--partition", 0));
     }
 
-    private static void producers(Terminal terminal, Arguments given, TransactionStates states) {
-        int broker = given.integer("--broker-id", TransactionStates.LEADER);
+    private static void producers(Terminal terminal, Arguments given, AdminTransactions states) {
+        int broker = given.integer("--broker-id", AdminTransactions.LEADER);
         var table = new TabbedTable("ProducerId", "ProducerEpoch", "LatestCoordinatorEpoch", "LastSequence",
                 "LastTimestamp", "CurrentTransactionStartOffset");
         try {
-            for (var each : states.producers(at(given), broker)) {
+            for (var each : states.producersOfLed(at(given), broker)) {
                 table.row(each.producerId(), each.producerEpoch(), each.coordinatorEpoch(), each.lastSequence(),
                         each.lastTimestamp(),
                         each.currentTxnStartOffset() < 0 ? NONE : each.currentTxnStartOffset());
             }
         } catch (Refused e) {
             throw failed("Failed to describe producers for partition " + at(given) + " on broker "
-                    + (broker == TransactionStates.LEADER ? "leader" : broker), e);
+                    + (broker == AdminTransactions.LEADER ? "leader" : broker), e);
         }
         table.print(terminal.out());
     }
 
-    private static void abort(Arguments given, TransactionStates states) {
+    private static void abort(Arguments given, AdminTransactions states) {
         TopicPartition partition = at(given);
         if (!given.has("--start-offset") && !given.has("--producer-id")) {
             throw Failure.of(Exit.FAILED, "",
@@ -186,9 +184,9 @@ final class KafkaTransactions {
     }
 
     private static DescribeProducersResponse.Producer openAt(
-            TopicPartition partition, long offset, TransactionStates states) {
+            TopicPartition partition, long offset, AdminTransactions states) {
         try {
-            for (var each : states.producers(partition, TransactionStates.LEADER)) {
+            for (var each : states.producersOfLed(partition, AdminTransactions.LEADER)) {
                 if (each.currentTxnStartOffset() == offset) return each;
             }
         } catch (Refused e) {
@@ -199,7 +197,7 @@ final class KafkaTransactions {
     }
 
     private static void abort(
-            TopicPartition partition, long producerId, short epoch, int coordinatorEpoch, TransactionStates states) {
+            TopicPartition partition, long producerId, short epoch, int coordinatorEpoch, AdminTransactions states) {
         try {
             states.abort(partition, producerId, epoch, coordinatorEpoch);
         } catch (Refused e) {
@@ -209,9 +207,9 @@ final class KafkaTransactions {
         }
     }
 
-    private static void terminate(String id, TransactionStates states) {
+    private static void terminate(String id, AdminTransactions states) {
         try {
-            states.terminate(id);
+            states.fence(id);
         } catch (Refused e) {
             throw failed("Failed to force terminate transactionalId `" + id + "`", e);
         }

@@ -36,7 +36,7 @@ final class MatchingTopics {
     List<TopicPartition> assignNew() {
         lastMs = nowMs();
         var added = new ArrayList<TopicPartition>();
-        for (MetadataResponse.Topic each : cluster.admin().topics()) {
+        for (MetadataResponse.Topic each : cluster.admin().topics().list()) {
             boolean isWanted = wanted.matcher(each.name()).matches() && (withInternal || !each.isInternal());
             if (!isWanted || !known.add(each.name())) continue;
             for (int i = 0; i < each.partitions().size(); i++) added.add(new TopicPartition(each.name(), i));
@@ -59,6 +59,6 @@ final class MatchingTopics {
     }
 
     private long nowMs() {
-        return cluster.admin().links().nowMs();
+        return cluster.admin().nowMs();
     }
 }

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,14 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Admin;
-import moldau.client.Refused;
-import moldau.wire.message.AlterClientQuotasRequest;
+import moldau.client.engine.admin.AdminQuotas;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.AlterClientQuotasRequest.Operation;
-import moldau.wire.message.AlterClientQuotasResponse;
 import moldau.wire.message.DescribeClientQuotasRequest;
-import moldau.wire.message.DescribeClientQuotasResponse;
-import moldau.wire.message.DescribeClientQuotasResponse.Entry;
 
 /// The part of `kafka-configs.sh` that describes and alters the quotas of users, clients and IP addresses. It passes
 /// SCRAM credentials on to [UserConfigs].
@@ -40,7 +37,7 @@ final class QuotaConfigs {
     private static final byte BY_DEFAULT = 1;
     private static final byte BY_TYPE = 2;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final PrintStream out;
     private final List<Part> parts;
 
@@ -51,7 +48,7 @@ final class QuotaConfigs {
     record Part(String type, String name) {}
 
     /// @param parts one, or a user and a client, in the order of the command line
-    QuotaConfigs(Admin admin, PrintStream out, List<Part> parts) {
+    QuotaConfigs(ClusterAdmin admin, PrintStream out, List<Part> parts) {
         this.admin = admin;
         this.out = out;
         this.parts = parts;
@@ -62,7 +59,8 @@ final class QuotaConfigs {
         boolean hasCredentials = isUserAlone() && !DEFAULT.equals(first.name);
         // Controllers can describe SCRAM credentials, but not quotas.
         if (!hasCredentials || !admin.links().areToControllers()) {
-            entries().stream().map(QuotaConfigs::line).sorted().forEach(out::println);
+            quotas().entrySet().stream().map(each -> line(each.getKey(), each.getValue())).sorted()
+                    .forEach(out::println);
         }
         if (hasCredentials) new UserConfigs(admin.users(), out).describe(first.name);
     }
@@ -71,40 +69,35 @@ final class QuotaConfigs {
         return parts.size() == 1 && parts.getFirst().type.equals(USERS);
     }
 
-    private List<Entry> entries() {
+    private Map<Map<String, String>, Map<String, Double>> quotas() {
         var wanted = new ArrayList<DescribeClientQuotasRequest.Component>();
         for (Part each : parts) {
             byte match = each.name == null ? BY_TYPE : each.name.equals(DEFAULT) ? BY_DEFAULT : BY_NAME;
             wanted.add(new DescribeClientQuotasRequest.Component(
                     TYPES.get(each.type), match, match == BY_NAME ? each.name : null));
         }
-        var answer = admin.links()
-                .askAny(new DescribeClientQuotasRequest(wanted, true), DescribeClientQuotasResponse.class);
-        Refused.check(answer.errorCode(), "quotas", answer.errorMessage());
-        return answer.entries();
+        return admin.quotas().describe(wanted, true);
     }
 
-    private static String line(Entry entry) {
-        String whom = Stream.of(USERS, CLIENTS, IPS).map(type -> named(entry, type)).filter(Objects::nonNull)
+    private static String line(Map<String, String> entity, Map<String, Double> limits) {
+        String whom = Stream.of(USERS, CLIENTS, IPS).map(type -> named(entity, type)).filter(Objects::nonNull)
                 .collect(Collectors.joining(", "));
-        return "Quota configs for " + whom + " are " + values(entry).entrySet().stream()
+        return "Quota configs for " + whom + " are " + inKafkasOrder(limits).entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining(", "));
     }
 
-    /// @return null if the entry has no part of that type
-    private static String named(Entry entry, String type) {
+    /// @return null if the entity has no part of that type
+    private static String named(Map<String, String> entity, String type) {
         String kind = type.equals(USERS) ? "user-principal" : TYPES.get(type);
-        for (var each : entry.entity()) {
-            if (!each.entityType().equals(TYPES.get(type))) continue;
-            return each.entityName() == null ? "the default " + kind : kind + " '" + each.entityName() + "'";
-        }
-        return null;
+        if (!entity.containsKey(TYPES.get(type))) return null;
+        String name = entity.get(TYPES.get(type));
+        return name == null ? "the default " + kind : kind + " '" + name + "'";
     }
 
     /// Returns the quota values in the order that Kafka's tool prints, which is that of a `HashMap` of this capacity.
-    private static Map<String, Double> values(Entry entry) {
-        var values = new HashMap<String, Double>(entry.values().size());
-        for (var each : entry.values()) values.put(each.key(), each.value());
+    private static Map<String, Double> inKafkasOrder(Map<String, Double> limits) {
+        var values = new HashMap<String, Double>(limits.size());
+        limits.forEach(values::put);
         return values;
     }
 
@@ -141,19 +134,16 @@ final class QuotaConfigs {
 
     private void alterQuotas(Map<String, String> set, List<String> unset) {
         var operations = new ArrayList<Operation>();
-        set.forEach((key, text) -> operations.add(new Operation(key, number(key, text), false)));
+        set.forEach((key, text) -> operations.add(AdminQuotas.change(key, number(key, text))));
         if (!unset.isEmpty()) {
             var missing = new ArrayList<>(unset);
-            for (Entry each : entries()) missing.removeAll(values(each).keySet());
+            for (var limits : quotas().values()) missing.removeAll(limits.keySet());
             if (!missing.isEmpty()) throw refused("Invalid config(s): " + String.join(",", missing));
-            for (String key : unset) operations.add(new Operation(key, 0, true));
+            for (String key : unset) operations.add(AdminQuotas.change(key, null));
         }
-        var entity = parts.stream().map(each -> new AlterClientQuotasRequest.Entity(
-                TYPES.get(each.type), each.name.equals(DEFAULT) ? null : each.name)).toList();
-        var request = new AlterClientQuotasRequest(
-                List.of(new AlterClientQuotasRequest.Entry(entity, operations)), false);
-        var answer = admin.links().askAny(request, AlterClientQuotasResponse.class).entries().getFirst();
-        Refused.check(answer.errorCode(), "quotas", answer.errorMessage());
+        var entity = new LinkedHashMap<String, String>();
+        parts.forEach(each -> entity.put(TYPES.get(each.type), each.name.equals(DEFAULT) ? null : each.name));
+        admin.quotas().alter(entity, operations, false);
     }
 
     private static double number(String key, String text) {

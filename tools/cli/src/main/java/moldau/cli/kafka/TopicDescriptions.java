@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse.Config;
@@ -42,16 +43,16 @@ final class TopicDescriptions {
         this.moves = moves;
     }
 
-    static void print(Terminal terminal, Arguments given, Admin admin, List<String> names) {
+    static void print(Terminal terminal, Arguments given, ClusterAdmin admin, List<String> names) {
         if (names.isEmpty()) return;
         String filter = FILTERS.stream().filter(given::has).findFirst().orElse("");
-        Map<String, List<Config>> configs = admin.configs(Admin.TOPIC, names);
-        List<Topic> topics = admin.describeTopics(names);
+        Map<String, List<Config>> configs = admin.configs().ofEach(AdminConfigs.TOPIC, names, null);
+        List<Topic> topics = admin.topics().describe(names);
         var descriptions = new TopicDescriptions(terminal.out(), filter, moves(terminal.err(), admin, topics));
         for (Topic each : topics) {
             // Settings that were refused must not pass for the defaults. Asking for one topic throws the refusal.
             if (List.of(UNDER_MIN_ISR, AT_MIN_ISR, WITH_OVERRIDES).contains(filter)) {
-                configs.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null));
+                configs.computeIfAbsent(each.name(), name -> admin.configs().of(AdminConfigs.TOPIC, name, null));
             }
             descriptions.print(each, configs.getOrDefault(each.name(), List.of()));
         }
@@ -59,8 +60,8 @@ final class TopicDescriptions {
 
     /// Only the controller knows the reassignments, and it may be the node that is down. A reassignment ends when all
     /// replicas are in sync, so healthy topics need no answer from it.
-    private static Map<TopicPartition, ListPartitionReassignmentsResponse.Partition> moves(PrintStream err, Admin admin,
-            List<Topic> topics) {
+    private static Map<TopicPartition, ListPartitionReassignmentsResponse.Partition> moves(PrintStream err,
+            ClusterAdmin admin, List<Topic> topics) {
         if (topics.stream().flatMap(each -> each.partitions().stream())
                 .allMatch(each -> each.isrNodes().size() == each.replicaNodes().size())) {
             return Map.of();

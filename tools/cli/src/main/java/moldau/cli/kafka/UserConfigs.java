@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import moldau.base.settings.Secret;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Users;
+import moldau.client.engine.admin.AdminUsers;
 import moldau.wire.ScramMechanism;
 
 /// The part of `kafka-configs.sh` that describes and alters the SCRAM credentials of users.
@@ -21,10 +21,10 @@ final class UserConfigs {
     /// A password may hold anything, and comes last.
     private static final Pattern CREDENTIAL = Pattern.compile("(?:iterations=(\\d{1,9}),)?password=(.*)");
 
-    private final Users users;
+    private final AdminUsers users;
     private final PrintStream out;
 
-    UserConfigs(Users users, PrintStream out) {
+    UserConfigs(AdminUsers users, PrintStream out) {
         this.users = users;
         this.out = out;
     }

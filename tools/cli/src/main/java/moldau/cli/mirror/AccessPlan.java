@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import moldau.broker.mirror.AclChanges;
 import moldau.broker.mirror.QuotaChanges;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AclRow;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.cluster.Acl;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
@@ -15,17 +16,17 @@ import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.ResourceType;
 import moldau.wire.message.DescribeAclsResponse;
-import moldau.wire.message.DescribeClientQuotasRequest;
 import moldau.wire.message.DescribeClientQuotasResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
 /// The part of a [MirrorPlan] that compares ACLs and quotas.
-record AccessPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, PlanFindings found) {
+record AccessPlan(ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror, ClusterTopics local,
+        PlanFindings found) {
     /// @param coming the topics that the mirror is about to create
     void acls(List<String> coming, String authorizer) {
-        DescribeAclsResponse theirs = source.links().askAny(AclChanges.ALL, DescribeAclsResponse.class);
+        DescribeAclsResponse theirs = source.acls().describeRequest(AclRow.ANY).await();
         if (theirs.errorCode() == Errors.SECURITY_DISABLED) return;
-        DescribeAclsResponse ours = target.links().askAny(AclChanges.ALL, DescribeAclsResponse.class);
+        DescribeAclsResponse ours = target.acls().describeRequest(AclRow.ANY).await();
         if (ours.errorCode() != Errors.SECURITY_DISABLED) Refused.check(ours.errorCode(), "this cluster", null);
         var here = new AclChanges.Here(local, coming, authorizer, AclChanges.acls(ours));
         for (Acl each : AclChanges.of(mirror, theirs, here, Set.of(), found.notes).created()) {
@@ -52,9 +53,9 @@ record AccessPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTo
         });
     }
 
-    private static DescribeClientQuotasResponse quotas(Admin admin) {
+    private static DescribeClientQuotasResponse quotas(ClusterAdmin admin) {
         try {
-            return admin.links().askAny(DescribeClientQuotasRequest.DEFAULT, DescribeClientQuotasResponse.class);
+            return admin.quotas().describeRequest(List.of(), false).await();
         } catch (Refused e) {
             if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
             return QuotaChanges.UNSUPPORTED;

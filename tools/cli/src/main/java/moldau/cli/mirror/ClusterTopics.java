@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.broker.mirror.LocalTopics;
-import moldau.client.Admin;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -20,8 +20,8 @@ final class ClusterTopics implements LocalTopics {
     private final Map<String, Map<String, String>> settings = new HashMap<>();
     private final Map<String, Map<String, String>> inEffect = new HashMap<>();
 
-    ClusterTopics(Admin admin) {
-        for (MetadataResponse.Topic each : admin.topics()) {
+    ClusterTopics(ClusterAdmin admin) {
+        for (MetadataResponse.Topic each : admin.topics().list()) {
             int epoch = each.partitions().stream().mapToInt(MetadataResponse.Partition::leaderEpoch).max().orElse(0);
             outlines.put(each.name(), new Outline(each.topicId().toString(), each.partitions().size(),
                     CarriedSettings.replicationFactor(each), epoch));
@@ -36,9 +36,10 @@ final class ClusterTopics implements LocalTopics {
     }
 
     /// Returns all settings of these topics, without the topics that the cluster refuses to describe.
-    static Map<String, List<DescribeConfigsResponse.Config>> describe(Admin admin, List<String> topics) {
-        return new TreeMap<>(new BulkConfigs(admin.links()).describe(topics,
-                each -> new BulkConfigs.Resource(Admin.TOPIC, each), new BulkConfigs.Detail(null, false, false))
+    static Map<String, List<DescribeConfigsResponse.Config>> describe(ClusterAdmin admin, List<String> topics) {
+        return new TreeMap<>(admin.configs().describe(topics,
+                each -> new AdminConfigs.Resource(AdminConfigs.TOPIC, each),
+                new AdminConfigs.Detail(null, false, false))
                 .await().accepted());
     }
 

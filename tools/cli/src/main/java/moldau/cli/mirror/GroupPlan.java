@@ -10,20 +10,17 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import moldau.broker.mirror.ShareStarts;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.share.ShareProgress;
 import moldau.state.share.ShareStateCopy;
 import moldau.wire.acl.AclOperation;
-import moldau.wire.conversation.ClusterPermission;
-import moldau.wire.message.DescribeAclsResponse;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
 /// The part of a [MirrorPlan] that compares the offsets of consumer, Streams and share groups.
-record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindings found) {
+record GroupPlan(ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror, PlanFindings found) {
     private static final String OFFSETS = "__consumer_offsets";
 
     void compare(Set<String> topics) {
@@ -42,8 +39,8 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
             offsets.entrySet().removeAll(ours.of(group, topics).entrySet());
             differing.put(group, offsets);
         });
-        var ourStates = new BulkShareOffsets(target.links()).states(ours.ids(true)).await();
-        var theirStates = new BulkShareOffsets(source.links()).states(ours.ids(true)).await();
+        var ourStates = target.shareOffsets().states(ours.ids(true)).await();
+        var theirStates = source.shareOffsets().states(ours.ids(true)).await();
         var ends = BothLogs.ends(source, differing.values().stream().flatMap(it -> it.keySet().stream()).toList());
         forEach(differing.keySet(), group -> {
             String id = group.groupId();
@@ -73,16 +70,12 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         if (lacksCoordinator(source)) found.notCompared("some groups", "they have no coordinator at the source");
     }
 
-    static boolean mayListAll(Admin admin) {
-        int operations = admin.describeCluster(false, true).clusterAuthorizedOperations();
-        return ClusterPermission.byOperations(operations, AclOperation.DESCRIBE).orElseGet(() -> {
-            DescribeAclsResponse acls = admin.links().askAny(ClusterPermission.PROBE, DescribeAclsResponse.class);
-            return ClusterPermission.byProbe(acls, AclOperation.DESCRIBE);
-        });
+    static boolean mayListAll(ClusterAdmin admin) {
+        return admin.nodes().permits(AclOperation.DESCRIBE);
     }
 
-    static boolean lacksCoordinator(Admin admin) {
-        return admin.topics().stream().filter(each -> each.name().equals(OFFSETS))
+    static boolean lacksCoordinator(ClusterAdmin admin) {
+        return admin.topics().list().stream().filter(each -> each.name().equals(OFFSETS))
                 .flatMap(each -> each.partitions().stream()).anyMatch(each -> each.leaderId() < 0);
     }
 

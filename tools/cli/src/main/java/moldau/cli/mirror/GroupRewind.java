@@ -9,11 +9,9 @@ import java.util.stream.Collectors;
 import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkOffsets;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.ListGroupsResponse;
 
 /// Rewinds a target group's offsets to the truncation points of its partitions. Records from the source will reuse the
@@ -26,7 +24,7 @@ record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Lon
     /// has active members.
     ///
     /// @param cuts the first offset that is removed from each partition
-    static List<GroupRewind> plan(Admin admin, Map<TopicPartition, Long> cuts) {
+    static List<GroupRewind> plan(ClusterAdmin admin, Map<TopicPartition, Long> cuts) {
         var rewinds = new ArrayList<GroupRewind>();
         if (cuts.isEmpty()) return rewinds;
         if (!GroupPlan.mayListAll(admin)) throw refused("listing all groups takes Describe on the cluster");
@@ -59,11 +57,11 @@ record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Lon
     }
 
     /// Rewinds all groups at once, and throws the first failure.
-    static void commit(Admin admin, List<GroupRewind> rewinds) {
+    static void commit(ClusterAdmin admin, List<GroupRewind> rewinds) {
         var byShare = rewinds.stream().collect(Collectors.partitioningBy(each -> ListedOffsets.isShare(each.group),
                 Collectors.toMap(each -> each.group.groupId(), GroupRewind::offsets)));
-        new BulkOffsets(admin.links()).commit(byShare.get(false)).await().all();
-        for (var errors : new BulkShareOffsets(admin.links()).alterOffsets(byShare.get(true)).await().all().values()) {
+        admin.groupOffsets().commit(byShare.get(false)).await().all();
+        for (var errors : admin.shareOffsets().alter(byShare.get(true)).await().all().values()) {
             for (Refused each : errors.values()) if (each != null) throw each;
         }
     }

@@ -6,17 +6,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import moldau.broker.mirror.GroupSettingChanges;
 import moldau.broker.mirror.SourceSettings;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.ListConfigResourcesResponse;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
 /// The part of a [MirrorPlan] that compares the settings of groups.
-record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, PlanFindings found) {
+record GroupSettingsPlan(ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror, ClusterTopics local,
+        PlanFindings found) {
     /// @param topics the topics that the mirror copies
     void compare(Set<String> topics) {
         ListConfigResourcesResponse listed = configured();
@@ -29,11 +29,10 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
                 .allMatch(SourceSettings::areOfMoldau);
         Set<String> inUse = readers(target, local.names().stream()
                 .filter(each -> local.mirrorOf(each) == null && !topics.contains(each)).collect(Collectors.toSet()));
-        var request = GroupSettingChanges.describe(rules.groups(listed));
-        if (request.resources().isEmpty()) return;
-        List<String> groups = request.resources().stream().map(each -> each.resourceName()).toList();
-        var here = new BulkConfigs(target.links()).describe(Admin.GROUP, groups, null).await();
-        for (var each : source.links().askAny(request, DescribeConfigsResponse.class).results()) {
+        List<String> groups = rules.groups(listed);
+        if (groups.isEmpty()) return;
+        var here = target.configs().describe(AdminConfigs.GROUP, groups, null).await();
+        for (var each : source.configs().describeRequest(AdminConfigs.GROUP, groups, null).await()) {
             Map<String, String> theirs = rules.theirs(each, mayDelay);
             if (theirs == null) continue;
             String group = each.resourceName();
@@ -43,14 +42,14 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
 
     private ListConfigResourcesResponse configured() {
         try {
-            return source.links().askAny(GroupSettingChanges.CONFIGURED, ListConfigResourcesResponse.class);
+            return source.configs().listRequest(List.of(AdminConfigs.GROUP)).await();
         } catch (Refused e) {
             if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
             return ListConfigResourcesResponse.DEFAULT;
         }
     }
 
-    private static Set<String> readers(Admin cluster, Set<String> topics) {
+    private static Set<String> readers(ClusterAdmin cluster, Set<String> topics) {
         var listed = new ListedOffsets(cluster);
         return listed.groups().stream().filter(each -> !listed.of(each, topics).isEmpty())
                 .map(ListGroupsResponse.Group::groupId).collect(Collectors.toSet());

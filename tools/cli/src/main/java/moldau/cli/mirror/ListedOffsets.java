@@ -4,29 +4,27 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkOffsets;
-import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.message.ListGroupsResponse;
 
 /// The groups that a cluster lists, with their committed offsets or, for share groups, their start offsets.
 final class ListedOffsets {
     private final List<ListGroupsResponse.Group> groups;
-    private final KeyedResults<String, SortedMap<TopicPartition, Groups.Committed>> committed;
-    private final KeyedResults<String, SortedMap<TopicPartition, Groups.Committed>> starts;
+    private final KeyedResults<String, SortedMap<TopicPartition, Committed>> committed;
+    private final KeyedResults<String, SortedMap<TopicPartition, Committed>> starts;
 
-    ListedOffsets(Admin cluster) {
+    ListedOffsets(ClusterAdmin cluster) {
         this(cluster, cluster.groups().list(List.of(), List.of()));
     }
 
     /// @param groups those to ask for, which another cluster may have listed
-    ListedOffsets(Admin cluster, List<ListGroupsResponse.Group> groups) {
+    ListedOffsets(ClusterAdmin cluster, List<ListGroupsResponse.Group> groups) {
         this.groups = groups;
-        this.committed = new BulkOffsets(cluster.links()).committed(ids(false)).await();
-        this.starts = new BulkShareOffsets(cluster.links()).starts(ids(true)).await();
+        this.committed = cluster.groupOffsets().committed(ids(false)).await();
+        this.starts = cluster.shareOffsets().starts(ids(true)).await();
     }
 
     static boolean isShare(ListGroupsResponse.Group group) {

@@ -10,8 +10,9 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
@@ -42,7 +43,7 @@ public final class MirrorCommand {
     }
 
     /// @throws Failure if there is no such mirror
-    static MirrorStatus status(Admin admin, String name) {
+    static MirrorStatus status(ClusterAdmin admin, String name) {
         return MirrorStatus.all(admin).stream().filter(each -> each.definition().name().equals(name)).findFirst()
                 .orElseThrow(() -> Failure.of(Exit.NOT_FOUND, "M-2091 NO_SUCH_MIRROR",
                         "mirror '" + Printable.escape(name) + "' does not exist")
@@ -50,7 +51,7 @@ public final class MirrorCommand {
     }
 
     /// Like [#status], but also fails if the mirror has ended.
-    static MirrorStatus active(Admin admin, String name) {
+    static MirrorStatus active(ClusterAdmin admin, String name) {
         MirrorStatus status = status(admin, name);
         if (!status.definition().phase().isOver()) return status;
         throw Failure.of(Exit.FAILED, FAILED, "mirror '" + name + "' is " + status.definition().phase()
@@ -94,7 +95,7 @@ public final class MirrorCommand {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return Session.run(terminal, given, null, cluster -> {
-            Admin admin = cluster.admin();
+            ClusterAdmin admin = cluster.admin();
             MirrorStatus status = status(admin, name);
             if (!status.topics().isEmpty() && !given.has("--with-topics")) {
                 throw Failure.of(Exit.FAILED, FAILED, "mirror '" + name + "' still has read-only topics")
@@ -113,19 +114,19 @@ public final class MirrorCommand {
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
                 deleteTopics(terminal, admin, status.definition());
             }
-            admin.alterConfigs(Admin.BROKER, "", MirrorStatus.settings(admin).keySet().stream()
+            admin.configs().alter(AdminConfigs.BROKER, "", MirrorStatus.settings(admin).keySet().stream()
                     .filter(key -> key.startsWith(MirrorDefinition.key(name, ""))
                             || key.equals(MirrorDefinition.key(name, MirrorDefinition.SOURCE_CLUSTER_ID)))
-                    .map(key -> new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null)).toList());
+                    .map(key -> new ConfigOp(key, ConfigOp.DELETE, null)).toList());
             terminal.out().println("deleted mirror " + name);
             return Exit.OK;
         });
     }
 
     /// Pauses the mirror and deletes its topics. A running mirror would create them again.
-    private static void deleteTopics(Terminal terminal, Admin admin, MirrorDefinition mirror) {
+    private static void deleteTopics(Terminal terminal, ClusterAdmin admin, MirrorDefinition mirror) {
         if (mirror.phase().copies()) MirrorStatus.move(admin, mirror, MirrorPhase.PAUSED);
-        var deleted = new BulkTopics(admin.links()).delete(MirrorSwitch.awaitPause(admin, mirror.name()).topics())
+        var deleted = admin.topics().delete(MirrorSwitch.awaitPause(admin, mirror.name()).topics())
                 .retriedWhileThrottled().await();
         for (String each : deleted.successes().keySet()) say(terminal, "deleted topic " + each);
         deleted.all();

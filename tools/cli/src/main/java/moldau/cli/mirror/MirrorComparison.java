@@ -12,7 +12,7 @@ import moldau.cli.mirror.RecordComparison.Verdict;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.MirrorStatus;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
@@ -26,8 +26,8 @@ final class MirrorComparison {
     static final String SCHEMAS_FROM_HELP = "the source's schema registry with its credentials, if it needs any";
 
     private final Terminal terminal;
-    private final Admin source;
-    private final Admin target;
+    private final ClusterAdmin source;
+    private final ClusterAdmin target;
     private final RecordComparison records;
     /// The URL of the source's schema registry from `--schemas-from`, or null.
     private final String registry;
@@ -58,7 +58,8 @@ final class MirrorComparison {
     }
 
     /// @param readsRecords false to compare only where the logs end
-    MirrorComparison(Terminal terminal, Admin source, Admin target, Arguments given, boolean readsRecords) {
+    MirrorComparison(Terminal terminal, ClusterAdmin source, ClusterAdmin target, Arguments given,
+            boolean readsRecords) {
         this.terminal = terminal;
         this.source = source;
         this.target = target;
@@ -117,7 +118,7 @@ final class MirrorComparison {
         topics.removeIf(each -> !mirror.name().equals(local.setting(each, TopicMirror.NAME)));
         if (!mirror.phase().isOver()) return topics;
         var choice = new TopicChoice(mirror, local);
-        for (MetadataResponse.Topic each : source.topics()) {
+        for (MetadataResponse.Topic each : source.topics().list()) {
             String name = each.name();
             String promotedAt = local.setting(name, TopicMirror.PROMOTED_AT);
             boolean isFromThere = choice.selects(name) && (each.topicId().isZero()

@@ -10,10 +10,10 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
-import moldau.client.engine.admin.BulkTransactions;
+import moldau.client.engine.admin.AdminTransactions;
+import moldau.client.engine.admin.AdminTransactions;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
@@ -30,7 +30,7 @@ final class MirrorFailover {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return Session.run(terminal, given, null, cluster -> {
-            Admin admin = cluster.admin();
+            ClusterAdmin admin = cluster.admin();
             MirrorStatus status = MirrorCommand.status(admin, name);
             if (given.has(MirrorCommand.DRY_RUN)) {
                 MirrorCommand.printDryRun(terminal, ReleasePlan.of(admin, status));
@@ -54,7 +54,7 @@ final class MirrorFailover {
         });
     }
 
-    private static void printRisks(Terminal terminal, Admin admin, MirrorStatus status) {
+    private static void printRisks(Terminal terminal, ClusterAdmin admin, MirrorStatus status) {
         var table = new Table("PARTITION", "COPIED UP TO", "MISSING AT LEAST", "SOURCE LAST HEARD");
         for (MirrorProgress each : status.partitions()) {
             boolean isHeard = each.heardMs() >= 0;
@@ -73,12 +73,12 @@ final class MirrorFailover {
         }
     }
 
-    private static void printOpen(Terminal terminal, Admin admin, MirrorStatus status) {
+    private static void printOpen(Terminal terminal, ClusterAdmin admin, MirrorStatus status) {
         var open = new TreeMap<TopicPartition, Long>();
         for (MirrorProgress it : status.partitions()) {
             if (it.stableEnd() < it.end()) open.put(new TopicPartition(it.topic(), it.partition()), it.stableEnd());
         }
-        var producers = new BulkTransactions(admin.links()).producers(open.keySet(), TransactionStates.LEADER).await()
+        var producers = admin.transactions().producers(open.keySet(), AdminTransactions.LEADER).await()
                 .successes();
         open.forEach((partition, offset) -> {
             String fate = " is aborted in " + partition + ". It may be committed in other partitions.";

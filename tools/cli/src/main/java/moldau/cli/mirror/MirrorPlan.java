@@ -13,10 +13,10 @@ import moldau.broker.mirror.AccessScope;
 import moldau.broker.mirror.HiddenTopics;
 import moldau.broker.mirror.SourceSettings;
 import moldau.broker.mirror.TopicChoice;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.SchemaImport;
 import moldau.registry.rule.RegistryError;
@@ -38,8 +38,8 @@ final class MirrorPlan {
     private static final List<StateKind> LISTED_FIRST =
             List.of(StateKind.GROUPS, StateKind.ACLS, StateKind.QUOTAS, StateKind.SCHEMAS);
 
-    private final Admin source;
-    private final Admin target;
+    private final ClusterAdmin source;
+    private final ClusterAdmin target;
     private final MirrorDefinition mirror;
     private final ClusterTopics local;
     private final TopicChoice choice;
@@ -51,7 +51,7 @@ final class MirrorPlan {
     private Map<String, String> broker;
     private int brokerCount;
 
-    private MirrorPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local) {
+    private MirrorPlan(ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror, ClusterTopics local) {
         this.source = source;
         this.target = target;
         this.mirror = mirror;
@@ -65,7 +65,8 @@ final class MirrorPlan {
 
     /// @param registry the source's schema registry; null if none is known
     static PlanFindings of(
-            Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, RemoteRegistry registry) {
+            ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror, ClusterTopics local,
+            RemoteRegistry registry) {
         var plan = new MirrorPlan(source, target, mirror, local);
         plan.compareBrokers();
         // Topics come first, because they determine which groups, ACLs and schemas belong to the mirror.
@@ -79,7 +80,7 @@ final class MirrorPlan {
     /// These findings only inform, so a user who may not read the brokers' settings can still verify and promote.
     private void compareBrokers() {
         try {
-            if (source.features().apiKeys().stream()
+            if (source.nodes().featuresRequest().await().apiKeys().stream()
                     .anyMatch(it -> it.apiKey() == Api.FETCH.key() && it.minVersion() < Api.FETCH.versionMin())) {
                 found.notes.notCopied("support for clients older than Apache Kafka 2.1. Upgrade those first");
             }
@@ -132,11 +133,12 @@ final class MirrorPlan {
 
     private String brokerSetting(String key) {
         if (broker == null) {
-            List<MetadataResponse.Broker> all = target.links().metadata(List.of(), false).brokers();
+            List<MetadataResponse.Broker> all = target.nodes().metadata().brokers();
             brokerCount = all.size();
             int id = all.stream()
                     .mapToInt(MetadataResponse.Broker::nodeId).min().orElseThrow(() -> new Unreachable("no broker"));
-            List<DescribeConfigsResponse.Config> described = target.configs(Admin.BROKER, Integer.toString(id), null);
+            List<DescribeConfigsResponse.Config> described = target.configs().of(AdminConfigs.BROKER,
+                    Integer.toString(id), null);
             broker = new HashMap<>();
             described.stream().filter(it -> it.value() != null).forEach(it -> broker.put(it.name(), it.value()));
         }
@@ -144,7 +146,7 @@ final class MirrorPlan {
     }
 
     private void topics() {
-        List<TopicChoice.Offer> offers = source.topics().stream().map(MirrorPlan::offer).toList();
+        List<TopicChoice.Offer> offers = source.topics().list().stream().map(MirrorPlan::offer).toList();
         var wanted = new ArrayList<TopicChoice.Offer>();
         for (TopicChoice.Offer each : offers) {
             choice.note(each, found.notes);
@@ -214,9 +216,9 @@ final class MirrorPlan {
 
     private void findHidden(List<String> listed) {
         var hidden = new HiddenTopics(mirror, choice, found.notes);
-        List<Integer> brokers = source.links().metadata(List.of(), false).brokers().stream()
+        List<Integer> brokers = source.nodes().metadata().brokers().stream()
                 .map(MetadataResponse.Broker::nodeId).toList();
-        var directories = new BulkLogDirs(source.links()).describe(brokers).await();
+        var directories = source.logDirs().describe(brokers).await();
         for (int each : brokers) {
             try {
                 hidden.add(directories.get(each));
@@ -225,7 +227,7 @@ final class MirrorPlan {
             }
         }
         List<String> suspects = hidden.suspects(listed);
-        if (!suspects.isEmpty()) hidden.note(source.links().metadata(suspects, false));
+        if (!suspects.isEmpty()) hidden.note(source.topics().withBrokers(suspects));
     }
 
     private void schemas(RemoteRegistry registry) {

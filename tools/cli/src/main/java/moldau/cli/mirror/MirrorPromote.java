@@ -10,9 +10,11 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
@@ -35,12 +37,12 @@ final class MirrorPromote {
 
     private final Terminal terminal;
     private final Arguments given;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final String name;
     private final long stillMs;
     private final long timeoutMs;
 
-    private MirrorPromote(Terminal terminal, Arguments given, Admin admin, String name) {
+    private MirrorPromote(Terminal terminal, Arguments given, ClusterAdmin admin, String name) {
         this.terminal = terminal;
         this.given = given;
         this.admin = admin;
@@ -67,7 +69,7 @@ final class MirrorPromote {
 
     private int run() {
         MirrorStatus status = MirrorCommand.status(admin, name);
-        try (Admin source = connect(status.definition())) {
+        try (ClusterAdmin source = connect(status.definition())) {
             MirrorComparison comparison = source == null ? null
                     : new MirrorComparison(terminal, source, admin, given, !given.has(SKIP_RECORDS));
             SourceFence fence = given.has(SourceFence.OPTION) ? new SourceFence(source, admin) : null;
@@ -110,7 +112,7 @@ final class MirrorPromote {
     }
 
     /// @return null if only the brokers can reach the source
-    private Admin connect(MirrorDefinition mirror) {
+    private ClusterAdmin connect(MirrorDefinition mirror) {
         boolean needsSource = given.has(MirrorCommand.DRY_RUN) || given.has(SourceFence.OPTION);
         String why = "add " + SOURCE_CONFIG + " with the settings for the source";
         try {
@@ -127,7 +129,7 @@ final class MirrorPromote {
         return null;
     }
 
-    private int dryRun(Admin source, MirrorStatus status, MirrorComparison comparison) {
+    private int dryRun(ClusterAdmin source, MirrorStatus status, MirrorComparison comparison) {
         MirrorComparison.Outcome outcome = comparison.everything(status);
         if (!status.definition().phase().isOver()) new SourceReadiness(source, outcome.rest()).check();
         var changes = new ArrayList<>(outcome.rest().changes());
@@ -164,7 +166,7 @@ final class MirrorPromote {
 
     private void begin(MirrorDefinition mirror) {
         try {
-            admin.alterConfigs(Admin.BROKER, "", List.of(
+            admin.configs().alter(AdminConfigs.BROKER, "", List.of(
                     set(MirrorDefinition.STILL_MS, Long.toString(stillMs)),
                     set(MirrorDefinition.ACCEPTS_LEFT_OUT, given.has(ACCEPT_LEFT_OUT) ? "true" : null),
                     set(MirrorDefinition.STATE, mirror.next(MirrorPhase.PROMOTING))));
@@ -179,9 +181,9 @@ final class MirrorPromote {
     }
 
     /// @param value null removes the field
-    private Admin.ConfigOp set(String field, String value) {
-        return new Admin.ConfigOp(
-                MirrorDefinition.key(name, field), value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value);
+    private ConfigOp set(String field, String value) {
+        return new ConfigOp(
+                MirrorDefinition.key(name, field), value == null ? ConfigOp.DELETE : ConfigOp.SET, value);
     }
 
     /// Fails unless the brokers verified equal log end offsets when the mirror ended, which they do not in a failover.

@@ -19,9 +19,10 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.client.engine.stored.FirstFetches;
 import moldau.status.MirrorStatus;
 import moldau.wire.batch.Batch;
@@ -43,7 +44,7 @@ final class MirrorResume {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return Session.run(terminal, given, null, cluster -> {
-            Admin admin = cluster.admin();
+            ClusterAdmin admin = cluster.admin();
             MirrorStatus status = MirrorCommand.active(admin, name);
             List<GroupRewind> rewinds = GroupRewind.plan(admin, cuts(given, status));
             if (given.has(MirrorCommand.DRY_RUN)) return dryRun(terminal, given, status, rewinds);
@@ -59,10 +60,10 @@ final class MirrorResume {
             // Rewind the groups first, because the truncation offsets can no longer be determined after the truncation.
             GroupRewind.commit(admin, rewinds);
             for (GroupRewind each : rewinds) each.changes().forEach(change -> say(terminal, change));
-            var changes = new TreeMap<String, List<Admin.ConfigOp>>();
+            var changes = new TreeMap<String, List<ConfigOp>>();
             accepted.forEach((topic, remedies) -> changes.put(topic,
-                    List.of(new Admin.ConfigOp(TopicMirror.ACCEPTED, Admin.ConfigOp.SET, String.join(",", remedies)))));
-            new BulkConfigs(admin.links()).alter(Admin.TOPIC, changes, false).await().all();
+                    List.of(new ConfigOp(TopicMirror.ACCEPTED, ConfigOp.SET, String.join(",", remedies)))));
+            admin.configs().alter(AdminConfigs.TOPIC, changes, false).await().all();
             if (status.definition().phase() != MirrorPhase.RUNNING) {
                 MirrorStatus.move(admin, status.definition(), MirrorPhase.RUNNING);
             }

@@ -16,10 +16,11 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.status.MirrorStatus;
@@ -125,7 +126,7 @@ final class MirrorSetup {
         });
     }
 
-    private static String acceptedSource(Arguments given, Admin target) {
+    private static String acceptedSource(Arguments given, ClusterAdmin target) {
         String id = given.get(ACCEPT_SOURCE, "").strip();
         if (id.isEmpty()) throw given.grammar().misused(ACCEPT_SOURCE + " takes the cluster id that status names");
         if (id.equals(SourceOptions.clusterId(target))) throw ownId(id);
@@ -166,8 +167,9 @@ final class MirrorSetup {
     /// @param verb what the command would do with the mirror itself
     /// @param registry the URL of the source's schema registry; null if none is known
     private static int dryRun(
-            Terminal terminal, Arguments given, Admin target, MirrorDefinition mirror, String verb, String registry) {
-        try (Admin source = connect(given, target, mirror)) {
+            Terminal terminal, Arguments given, ClusterAdmin target, MirrorDefinition mirror, String verb,
+            String registry) {
+        try (ClusterAdmin source = connect(given, target, mirror)) {
             PlanFindings found = plan(source, target, mirror, RegistryOption.at(terminal, registry));
             // What would hold up a promotion today is named, but a mirror can begin to copy all the same.
             boolean isComplete = found.isComplete();
@@ -180,12 +182,13 @@ final class MirrorSetup {
         }
     }
 
-    private static PlanFindings plan(Admin source, Admin target, MirrorDefinition mirror, RemoteRegistry registry) {
+    private static PlanFindings plan(ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror,
+            RemoteRegistry registry) {
         return MirrorPlan.of(source, target, mirror, new ClusterTopics(target), registry);
     }
 
     /// Prints what a dry run would find. The mirror is created all the same, because it copies the rest meanwhile.
-    private static void warn(Terminal terminal, Admin source, Admin target, MirrorDefinition mirror) {
+    private static void warn(Terminal terminal, ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror) {
         try {
             PlanFindings found = plan(source, target, mirror, null);
             new SourceReadiness(source, found).check();
@@ -197,18 +200,19 @@ final class MirrorSetup {
     }
 
     /// Before the mirror is stored, checks the brokers' credentials directory and, if possible, the source connection.
-    private static void check(Arguments given, Admin target, MirrorDefinition mirror, Consumer<Admin> withSource) {
+    private static void check(Arguments given, ClusterAdmin target, MirrorDefinition mirror,
+            Consumer<ClusterAdmin> withSource) {
         if (given.has(FILE)) requireDirectory(target);
         if (given.has(FILE) && !given.has(CONFIG)) return;
-        try (Admin source = connect(given, target, mirror)) {
+        try (ClusterAdmin source = connect(given, target, mirror)) {
             withSource.accept(source);
         }
     }
 
-    private static void requireDirectory(Admin target) {
+    private static void requireDirectory(ClusterAdmin target) {
         String key = BrokerSettings.MOLDAU_MIRRORS_CREDENTIALS_DIR.key();
-        List<Integer> brokers = target.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
-        var described = new BulkConfigs(target.links()).describe(Admin.BROKER, brokers, List.of(key)).await();
+        List<Integer> brokers = target.nodes().describe().brokers().stream().map(each -> each.brokerId()).toList();
+        var described = target.configs().describe(AdminConfigs.BROKER, brokers, List.of(key)).await();
         for (int broker : brokers) {
             if (described.get(broker).stream().anyMatch(it -> it.value() != null && !it.value().isEmpty())) continue;
             throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "broker " + broker + " has no " + key)
@@ -217,9 +221,9 @@ final class MirrorSetup {
     }
 
     /// Connects to the source, and checks that it is another cluster.
-    private static Admin connect(Arguments given, Admin target, MirrorDefinition mirror) {
+    private static ClusterAdmin connect(Arguments given, ClusterAdmin target, MirrorDefinition mirror) {
         String own = SourceOptions.clusterId(target);
-        Admin source = SourceOptions.open(target, mirror, SourceOptions.client(given));
+        ClusterAdmin source = SourceOptions.open(target, mirror, SourceOptions.client(given));
         if (!Objects.equals(own, SourceOptions.clusterId(source))) return source;
         source.close();
         throw ownId(own);
@@ -231,10 +235,10 @@ final class MirrorSetup {
     }
 
     /// @param fields a null value removes the field
-    private static void store(Admin admin, String name, Map<String, String> fields, boolean validateOnly) {
-        admin.alterConfigs(Admin.BROKER, "", fields.entrySet().stream().map(each -> new Admin.ConfigOp(
+    private static void store(ClusterAdmin admin, String name, Map<String, String> fields, boolean validateOnly) {
+        admin.configs().alter(AdminConfigs.BROKER, "", fields.entrySet().stream().map(each -> new ConfigOp(
                 MirrorDefinition.key(name, each.getKey()),
-                each.getValue() == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, each.getValue())).toList(),
+                each.getValue() == null ? ConfigOp.DELETE : ConfigOp.SET, each.getValue())).toList(),
                 validateOnly);
     }
 }

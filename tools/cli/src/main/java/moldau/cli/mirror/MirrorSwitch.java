@@ -9,7 +9,7 @@ import moldau.broker.mirror.MirrorNotes;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -35,8 +35,8 @@ final class MirrorSwitch {
     private MirrorSwitch() {}
 
     /// Gives the leaders a moment to end their fetches. Those that do not answer are not waited for.
-    static MirrorStatus awaitPause(Admin admin, String name) {
-        Wait wait = Wait.on(admin.links()).upTo(PAUSE_MS_MAX).every(POLL_MS);
+    static MirrorStatus awaitPause(ClusterAdmin admin, String name) {
+        Wait wait = admin.waiting().upTo(PAUSE_MS_MAX).every(POLL_MS);
         while (true) {
             MirrorStatus status = MirrorCommand.status(admin, name);
             boolean isStill = !status.definition().phase().copies() && status.partitions().stream().noneMatch(each ->
@@ -46,9 +46,9 @@ final class MirrorSwitch {
     }
 
     /// Waits until the mirror is promoted, and returns its status then.
-    static MirrorStatus await(Terminal terminal, Admin admin, MirrorStatus before, long timeoutMs) {
+    static MirrorStatus await(Terminal terminal, ClusterAdmin admin, MirrorStatus before, long timeoutMs) {
         String name = before.definition().name();
-        Wait wait = Wait.on(admin.links()).upTo(timeoutMs).every(POLL_MS);
+        Wait wait = admin.waiting().upTo(timeoutMs).every(POLL_MS);
         long reportedMs = 0;
         MirrorStatus last = before;
         MirrorStatus now = before;
@@ -83,7 +83,7 @@ final class MirrorSwitch {
     }
 
     /// Polls the mirror's status. Keeps the last status if a broker is unreachable, so that a restart is tolerated.
-    private static MirrorStatus pollStatus(Admin admin, MirrorStatus last) {
+    private static MirrorStatus pollStatus(ClusterAdmin admin, MirrorStatus last) {
         try {
             return MirrorCommand.status(admin, last.definition().name());
         } catch (Unreachable _) {
@@ -93,7 +93,7 @@ final class MirrorSwitch {
 
     /// Fails with a timeout, and cancels the promotion if that is still possible. Returns normally if the phase has
     /// changed concurrently, so that the caller polls again.
-    private static void giveUp(Admin admin, MirrorStatus status) {
+    private static void giveUp(ClusterAdmin admin, MirrorStatus status) {
         String message = "the topics are not writable yet, and the brokers keep trying: ";
         if (!status.definition().phase().isOver()) {
             try {

@@ -11,7 +11,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorProgress;
 
@@ -27,9 +27,9 @@ final class MirrorVerify {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return SourceOptions.atTarget(terminal, given, cluster -> {
-            Admin target = cluster.admin();
+            ClusterAdmin target = cluster.admin();
             MirrorStatus status = MirrorCommand.status(target, name);
-            try (Admin source = SourceOptions.open(target, status.definition(), SourceOptions.client(given))) {
+            try (ClusterAdmin source = SourceOptions.open(target, status.definition(), SourceOptions.client(given))) {
                 var comparison = new MirrorComparison(terminal, source, target, given, true);
                 MirrorComparison.Outcome outcome = given.has("--topic")
                         ? comparison.only(status, given.all("--topic")) : comparison.everything(status);

@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import moldau.base.fault.Malformed;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.stored.FirstFetches;
-import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.TopicMirror;
@@ -23,8 +21,8 @@ import moldau.wire.mirror.TopicMirror;
 final class RecordComparison {
     private static final int ATTEMPTS = 5;
 
-    private final Admin source;
-    private final Admin target;
+    private final ClusterAdmin source;
+    private final ClusterAdmin target;
     private final boolean readsRecords;
     private final Map<Copy, Long> equalUpTo = new HashMap<>();
 
@@ -55,7 +53,7 @@ final class RecordComparison {
     private record Readers(FirstFetches source, FirstFetches target) {}
 
     /// @param readsRecords false to compare only where the logs end
-    RecordComparison(Admin source, Admin target, boolean readsRecords) {
+    RecordComparison(ClusterAdmin source, ClusterAdmin target, boolean readsRecords) {
         this.source = source;
         this.target = target;
         this.readsRecords = readsRecords;
@@ -65,7 +63,7 @@ final class RecordComparison {
     List<Result> compare(ClusterTopics local, Collection<String> topics, Set<String> skipped) {
         var results = new TreeMap<TopicPartition, Result>();
         var shared = new ArrayList<TopicPartition>();
-        var described = new BulkTopics(source.links()).metadata(topics).await();
+        var described = source.topics().metadata(topics).await();
         for (String topic : topics) {
             var whole = new TopicPartition(topic, 0);
             try {
@@ -118,7 +116,7 @@ final class RecordComparison {
                         && (it.code() == Errors.OFFSET_OUT_OF_RANGE || Errors.retriable(it.code()));
                 results.put(partition, notCompared(partition, e));
                 if (!mayPass || attempt == ATTEMPTS) return;
-                Wait.on(target.links()).pause();
+                target.waiting().pause();
                 results.putAll(compare(local, List.of(partition), attempt + 1));
             }
         });

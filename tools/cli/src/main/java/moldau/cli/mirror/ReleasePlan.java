@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.status.MirrorStatus;
 import moldau.wire.message.ListGroupsResponse;
@@ -15,7 +15,7 @@ final class ReleasePlan {
     private ReleasePlan() {}
 
     /// Returns each change, beginning with a verb.
-    static List<String> of(Admin admin, MirrorStatus status) {
+    static List<String> of(ClusterAdmin admin, MirrorStatus status) {
         var changes = new ArrayList<String>();
         if (status.definition().phase().isOver()) return changes;
         var logs = new HashMap<TopicPartition, MirrorProgress>();

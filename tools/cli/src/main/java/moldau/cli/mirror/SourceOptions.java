@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.settings.SecuritySettings;
@@ -19,9 +18,9 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.mirror.MirrorDefinition;
 
 /// The options of the commands that deal with both clusters. In them, `--command-config` is for the source.
@@ -93,16 +92,16 @@ final class SourceOptions {
     }
 
     /// @return null if the cluster has none
-    static String clusterId(Admin admin) {
-        return admin.links().metadata(List.of(), false).clusterId();
+    static String clusterId(ClusterAdmin admin) {
+        return admin.nodes().metadata().clusterId();
     }
 
     /// Connects to the source, and checks that it answers, and is the cluster that the mirror has noted.
-    static Admin open(Admin target, MirrorDefinition mirror, Map<String, String> client) {
+    static ClusterAdmin open(ClusterAdmin target, MirrorDefinition mirror, Map<String, String> client) {
         String address = mirror.sourceText();
         var settings = new HashMap<>(client);
         settings.putAll(Map.of("bootstrap.servers", address, "client.id", "moldau-mirror"));
-        Admin source = target.openAnother(settings);
+        ClusterAdmin source = target.openAnother(settings);
         try {
             String expected = mirror.sourceClusterId();
             String found = clusterId(source);

@@ -7,17 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
 import moldau.client.engine.stored.FirstFetches;
-import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.batch.Batch;
 
 /// Finds what a promotion would wait for at the source even after the applications have stopped, so that nobody learns
 /// of it in the downtime.
-record SourceReadiness(Admin source, PlanFindings found) {
+record SourceReadiness(ClusterAdmin source, PlanFindings found) {
     private static final byte READ_COMMITTED = 1;
     /// The transactions of running applications end within this time, as a rule.
     private static final long TRANSACTIONS_MS = 2_000;
@@ -30,7 +31,7 @@ record SourceReadiness(Admin source, PlanFindings found) {
 
     private List<TopicPartition> readable() {
         var readable = new ArrayList<TopicPartition>();
-        for (var topic : source.describeTopics(List.copyOf(found.topics))) {
+        for (var topic : source.topics().describe(List.copyOf(found.topics))) {
             if (topic.errorCode() != Errors.NONE) continue;
             int operations = topic.topicAuthorizedOperations();
             if (operations != Integer.MIN_VALUE && (operations & 1 << AclOperation.READ.code()) == 0) {
@@ -50,25 +51,25 @@ record SourceReadiness(Admin source, PlanFindings found) {
     }
 
     private void transactions(List<TopicPartition> partitions) {
-        Map<TopicPartition, Long> ends = source.offsets(partitions, Admin.LATEST);
+        Map<TopicPartition, Long> ends = source.offsets().at(partitions, AdminOffsets.LATEST);
         Map<TopicPartition, Long> open = stableEnds(partitions);
         open.entrySet().removeIf(each -> each.getValue() >= ends.get(each.getKey()));
         if (open.isEmpty()) return;
-        Wait.on(source.links()).pause(TRANSACTIONS_MS);
+        source.waiting().pause(TRANSACTIONS_MS);
         open.entrySet().retainAll(stableEnds(open.keySet()).entrySet());
         report(open);
     }
 
     private Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions) {
         var ends = new TreeMap<TopicPartition, Long>();
-        partitions.forEach(each -> ends.put(each, Admin.LATEST));
-        source.offsets(ends, READ_COMMITTED).forEach((partition, stable) -> ends.put(partition, stable.offset()));
+        partitions.forEach(each -> ends.put(each, AdminOffsets.LATEST));
+        source.offsets().at(ends, READ_COMMITTED).forEach((partition, stable) -> ends.put(partition, stable.offset()));
         return ends;
     }
 
     /// @param open where the oldest open transaction of each partition begins
     private void report(Map<TopicPartition, Long> open) {
-        long sinceMs = source.links().wallMs() - HANGING_MS;
+        long sinceMs = source.wallMs() - HANGING_MS;
         var records = new FirstFetches(source, open);
         var old = new TreeMap<TopicPartition, Instant>();
         open.forEach((partition, offset) -> {
@@ -76,7 +77,7 @@ record SourceReadiness(Admin source, PlanFindings found) {
             boolean isOld = first != null && first.isTransactional() && first.maxTimestamp() < sinceMs;
             if (isOld) old.put(partition, Instant.ofEpochMilli(first.maxTimestamp()));
         });
-        var recent = source.offsets(old.keySet().stream().collect(Collectors.toMap(each -> each, _ -> sinceMs)));
+        var recent = source.offsets().at(old.keySet().stream().collect(Collectors.toMap(each -> each, _ -> sinceMs)));
         open.forEach((partition, offset) -> {
             String text = partition + " has a transaction open at " + offset;
             if (old.containsKey(partition) && !follows(offset, recent.get(partition))) {
@@ -90,8 +91,8 @@ record SourceReadiness(Admin source, PlanFindings found) {
 
     /// Streams and Flink give their records the time of the event, which may be long ago. The markers of their earlier
     /// transactions have the broker's time, and show that this one is young.
-    private boolean follows(long offset, Admin.Position recent) {
-        boolean isOfWrongClock = recent.timestampMs() > source.links().wallMs() + HANGING_MS;
+    private boolean follows(long offset, ListedOffset recent) {
+        boolean isOfWrongClock = recent.timestampMs() > source.wallMs() + HANGING_MS;
         return recent.offset() >= 0 && recent.offset() < offset && !isOfWrongClock;
     }
 }

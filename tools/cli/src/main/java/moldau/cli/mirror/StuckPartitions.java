@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.client.net.Wait;
 import moldau.status.MirrorStatus;
@@ -23,7 +23,7 @@ final class StuckPartitions {
     ///
     /// @param isMeant selects the topics
     /// @return whether there are any
-    static boolean report(Terminal terminal, Admin admin, MirrorStatus first, Predicate<String> isMeant) {
+    static boolean report(Terminal terminal, ClusterAdmin admin, MirrorStatus first, Predicate<String> isMeant) {
         if (!first.definition().phase().copies()) return false;
         var stuck = new TreeMap<TopicPartition, String>();
         var ends = new HashMap<TopicPartition, Long>();
@@ -32,7 +32,7 @@ final class StuckPartitions {
             if (each.state() == MirrorProgress.State.WAITING) stuck.put(name(each), each.reason());
         }
         stuck.keySet().removeIf(each -> !isMeant.test(each.topic()));
-        for (Wait wait = Wait.on(admin.links()).upTo(PATIENCE_MS).every(POLL_MS); !stuck.isEmpty() && wait.again();) {
+        for (Wait wait = admin.waiting().upTo(PATIENCE_MS).every(POLL_MS); !stuck.isEmpty() && wait.again();) {
             for (MirrorProgress each : MirrorCommand.status(admin, first.definition().name()).partitions()) {
                 boolean hasGrown = each.end() > ends.computeIfAbsent(name(each), _ -> each.end());
                 boolean isHeld = each.state() == MirrorProgress.State.STOPPED

@@ -11,7 +11,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Quorum;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.Errors;
@@ -40,7 +40,7 @@ public final class QuorumCommand {
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> {
             cluster.prefer("default.api.timeout.ms", STATUS_TIMEOUT_MS);
-            Quorum.Status quorum = describe(cluster);
+            AdminQuorum.Status quorum = describe(cluster);
             var partition = quorum.partition();
             int voters = partition.currentVoters().size();
             terminal.out().println(voters + (voters == 1 ? " voter" : " voters") + ", leader " + partition.leaderId()
@@ -58,8 +58,8 @@ public final class QuorumCommand {
     }
 
     /// A broker describes the cluster by itself, but forwards the request for the quorum to the active controller.
-    static Quorum.Status describe(ClusterClients cluster) {
-        cluster.admin().describeCluster();
+    static AdminQuorum.Status describe(ClusterClients cluster) {
+        cluster.admin().nodes().describe();
         try {
             return cluster.admin().quorum().describe();
         } catch (Refused refused) {
@@ -76,7 +76,8 @@ public final class QuorumCommand {
                 .hint("find the cause", "moldau doctor -b " + cluster.address());
     }
 
-    private static void row(Table table, Quorum.Status quorum, DescribeQuorumResponse.ReplicaState each, String role) {
+    private static void row(Table table, AdminQuorum.Status quorum, DescribeQuorumResponse.ReplicaState each,
+            String role) {
         long end = quorum.leader() == null ? quorum.partition().highWatermark() : quorum.leader().logEndOffset();
         long agoMs = Math.max(0, System.currentTimeMillis() - each.lastCaughtUpTimestamp());
         boolean isKnown = each.logEndOffset() >= 0;

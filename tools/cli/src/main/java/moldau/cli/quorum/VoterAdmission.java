@@ -3,23 +3,23 @@ package moldau.cli.quorum;
 import moldau.cli.local.NewVoter;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Quorum;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.Uuid;
 
 /// Adds a running controller to the quorum's voters. A controller that returns with a wiped disk has a new directory
 /// id, so its old voter entry is removed first.
 public final class VoterAdmission {
-    private final Quorum quorum;
+    private final AdminQuorum quorum;
     private final NewVoter voter;
     private final VoterRoll roll;
     /// The directory id of the current voter with the same node id; null if there is none.
     private final Uuid known;
 
     /// Reads the current voters with a DescribeQuorum request.
-    public VoterAdmission(Quorum quorum, NewVoter voter) {
+    public VoterAdmission(AdminQuorum quorum, NewVoter voter) {
         this.quorum = quorum;
         this.voter = voter;
-        Quorum.Status now = quorum.describe();
+        AdminQuorum.Status now = quorum.describe();
         this.roll = VoterRoll.of(now);
         this.known = now.partition().currentVoters().stream().filter(each -> each.replicaId() == voter.node())
                 .map(each -> each.replicaDirectoryId()).findFirst().orElse(null);

@@ -6,10 +6,10 @@ import moldau.broker.config.QuorumSettings;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Admin;
-import moldau.client.Quorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.client.net.Wait;
 import moldau.wire.message.DescribeQuorumResponse;
 
@@ -35,7 +35,7 @@ public final class VoterDeparture {
 
     /// Returns nothing if the node is not a voter.
     public static Optional<VoterDeparture> of(ClusterClients cluster, int node) {
-        Quorum.Status now = QuorumCommand.describe(cluster);
+        AdminQuorum.Status now = QuorumCommand.describe(cluster);
         return now.partition().currentVoters().stream().filter(each -> each.replicaId() == node).findFirst()
                 .map(each -> new VoterDeparture(cluster, each, VoterRoll.of(now)));
     }
@@ -85,15 +85,15 @@ public final class VoterDeparture {
     /// node.
     private static Optional<Boolean> autoJoin(ClusterClients cluster, int node) {
         try {
-            return cluster.admin().configs(Admin.BROKER, Integer.toString(node), List.of(AUTO_JOIN)).stream()
-                    .findFirst().map(each -> Boolean.parseBoolean(each.value()));
+            return cluster.admin().configs().of(AdminConfigs.BROKER, Integer.toString(node), List.of(AUTO_JOIN))
+                    .stream().findFirst().map(each -> Boolean.parseBoolean(each.value()));
         } catch (Refused | Unreachable e) {
             return Optional.empty();
         }
     }
 
     private static boolean comesBack(ClusterClients cluster, int node) {
-        Wait wait = Wait.on(cluster.admin().links()).upTo(COMEBACK_MS_MAX);
+        Wait wait = cluster.admin().waiting().upTo(COMEBACK_MS_MAX);
         while (wait.again()) {
             try {
                 var voters = cluster.admin().quorum().describe().partition().currentVoters();

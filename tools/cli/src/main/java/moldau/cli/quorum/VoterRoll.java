@@ -2,7 +2,7 @@ package moldau.cli.quorum;
 
 import java.util.List;
 import java.util.stream.Stream;
-import moldau.client.Quorum;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 
 /// The number of voters and which of them are down, as the quorum's leader sees it.
@@ -13,7 +13,7 @@ record VoterRoll(int voters, List<Integer> silent) {
     /// followers fetch twice a second.
     private static final long SILENT_MS = 2_000;
 
-    static VoterRoll of(Quorum.Status quorum) {
+    static VoterRoll of(AdminQuorum.Status quorum) {
         var all = quorum.partition().currentVoters();
         // All fetch timestamps use the leader's clock, and the leader's own entry holds its current time.
         long nowMs = all.stream().mapToLong(ReplicaState::lastFetchTimestamp).max().orElse(-1);

@@ -18,12 +18,8 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Refused;
-import moldau.wire.message.AlterClientQuotasRequest;
+import moldau.client.engine.admin.AdminQuotas;
 import moldau.wire.message.AlterClientQuotasRequest.Operation;
-import moldau.wire.message.AlterClientQuotasResponse;
-import moldau.wire.message.DescribeClientQuotasRequest;
-import moldau.wire.message.DescribeClientQuotasResponse;
 
 /// `moldau quota ls|set|rm|explain`.
 public final class QuotaCommand {
@@ -105,7 +101,7 @@ public final class QuotaCommand {
         }
         return Session.run(terminal, given, null, cluster -> {
             alter(cluster, holder, wanted.entrySet().stream()
-                    .map(each -> new Operation(each.getKey().key, each.getValue(), false)).toList());
+                    .map(each -> AdminQuotas.change(each.getKey().key, each.getValue())).toList());
             wanted.forEach((quota, value) -> terminal.out().println(
                     Printable.escape(holder.toString()) + ": " + quota.word() + " " + quota.show(value)));
             return Exit.OK;
@@ -123,7 +119,7 @@ public final class QuotaCommand {
         return Session.run(terminal, given, null, cluster -> {
             List<Operation> gone = all(cluster).getOrDefault(holder, Map.of()).keySet().stream()
                     .filter(each -> named.isEmpty() || named.contains(each))
-                    .map(each -> new Operation(each.key, 0, true)).toList();
+                    .map(each -> AdminQuotas.change(each.key, null)).toList();
             if (gone.isEmpty()) {
                 throw Failure.of(Exit.NOT_FOUND, "", "no such quota is set").hint("list them", "moldau quota ls");
             }
@@ -164,26 +160,19 @@ public final class QuotaCommand {
     }
 
     private static Map<QuotaHolder, Map<QuotaOption, Double>> all(ClusterClients cluster) {
-        var answer = cluster.admin().links()
-                .askAny(new DescribeClientQuotasRequest(List.of(), false), DescribeClientQuotasResponse.class);
-        Refused.check(answer.errorCode(), "quotas", answer.errorMessage());
         var all = new HashMap<QuotaHolder, Map<QuotaOption, Double>>();
-        for (DescribeClientQuotasResponse.Entry entry : answer.entries()) {
+        cluster.admin().quotas().all().forEach((entity, limits) -> {
             var quotas = new EnumMap<QuotaOption, Double>(QuotaOption.class);
-            for (DescribeClientQuotasResponse.Value value : entry.values()) {
-                for (QuotaOption each : QuotaOption.values()) {
-                    if (each.key.equals(value.key())) quotas.put(each, value.value());
-                }
+            for (QuotaOption each : QuotaOption.values()) {
+                if (limits.containsKey(each.key)) quotas.put(each, limits.get(each.key));
             }
-            all.put(QuotaHolder.of(entry.entity()), quotas);
-        }
+            all.put(new QuotaHolder(entity), quotas);
+        });
         return all;
     }
 
     private static void alter(ClusterClients cluster, QuotaHolder holder, List<Operation> operations) {
-        var request = new AlterClientQuotasRequest(
-                List.of(new AlterClientQuotasRequest.Entry(holder.entity(), operations)), false);
-        var answer = cluster.admin().links().askAny(request, AlterClientQuotasResponse.class).entries().getFirst();
-        Refused.check(answer.errorCode(), holder.toString(), answer.errorMessage());
+        cluster.admin().quotas().alter(Map.of(holder, operations), QuotaHolder::names, false)
+                .naming(QuotaHolder::toString).await().all();
     }
 }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import moldau.cli.options.Arguments;
-import moldau.wire.message.AlterClientQuotasRequest;
-import moldau.wire.message.DescribeClientQuotasResponse;
 
 /// A quota entity, written on the command line as `user alice client web` or `ip '*'`.
 ///
@@ -35,19 +33,8 @@ record QuotaHolder(Map<String, String> names) {
         return new QuotaHolder(names);
     }
 
-    static QuotaHolder of(List<DescribeClientQuotasResponse.Entity> entity) {
-        var names = new LinkedHashMap<String, String>();
-        for (var each : entity) names.put(each.entityType(), each.entityName());
-        return new QuotaHolder(names);
-    }
-
     boolean isAddress() {
         return names.containsKey(IP);
-    }
-
-    List<AlterClientQuotasRequest.Entity> entity() {
-        return names.entrySet().stream()
-                .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList();
     }
 
     /// Returns the entities whose quotas can apply to this one, highest precedence first. If no user is named, it is

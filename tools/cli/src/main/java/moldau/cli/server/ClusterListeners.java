@@ -9,7 +9,8 @@ import java.util.TreeSet;
 import moldau.broker.config.BrokerSettings;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// Checks that a joining node has the cluster's listeners. Clients and followers use the same listener name on every
 /// broker, so they could not reach the partitions of a node that lacks it.
@@ -24,7 +25,7 @@ final class ClusterListeners {
     ///
     /// @param own the new node's `listeners`, or only their names
     /// @throws Failure if the new node lacks a listener that all these brokers advertise
-    static void expectIn(String own, Admin admin, List<Integer> brokers) {
+    static void expectIn(String own, ClusterAdmin admin, List<Integer> brokers) {
         if (brokers.isEmpty()) return;
         Set<String> lacking = advertised(admin, brokers.getFirst());
         for (int id : brokers.subList(1, brokers.size())) lacking.retainAll(advertised(admin, id));
@@ -38,9 +39,9 @@ final class ClusterListeners {
     }
 
     /// Returns the names of a broker's advertised listeners from its effective config, which can change dynamically.
-    private static Set<String> advertised(Admin admin, int broker) {
+    private static Set<String> advertised(ClusterAdmin admin, int broker) {
         var values = new HashMap<String, String>();
-        for (var each : admin.configs(Admin.BROKER, Integer.toString(broker),
+        for (var each : admin.configs().of(AdminConfigs.BROKER, Integer.toString(broker),
                 List.of(OPEN, ADVERTISED, OF_CONTROLLERS))) {
             if (each.value() != null && !each.value().isBlank()) values.put(each.name(), each.value());
         }

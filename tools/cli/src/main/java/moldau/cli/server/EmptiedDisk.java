@@ -20,7 +20,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Quorum;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.server.NodeStorage;
@@ -40,7 +40,7 @@ final class EmptiedDisk {
     private final Map<String, String> settings;
 
     /// The cluster id and the quorum status that the other nodes report.
-    private record Found(String clusterId, Quorum.Status quorum) {}
+    private record Found(String clusterId, AdminQuorum.Status quorum) {}
 
     EmptiedDisk(Arguments given, Path file, NodeSettings node) {
         this.given = given;
@@ -86,7 +86,7 @@ final class EmptiedDisk {
             try (each) {
                 // Keep retrying for a while, because the other nodes may still be starting.
                 each.patient(terminal.err(), TIMEOUT_MS);
-                return new Found(each.admin().describeCluster().clusterId(), each.admin().quorum().describe());
+                return new Found(each.admin().nodes().describe().clusterId(), each.admin().quorum().describe());
             } catch (Refused | Unreachable e) {
                 why = e.getMessage();
             }

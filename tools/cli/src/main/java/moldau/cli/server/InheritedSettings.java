@@ -21,8 +21,9 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 
 /// The settings that a joining node copies from the configuration of a running broker, because all brokers must agree
@@ -86,14 +87,14 @@ final class InheritedSettings {
         }
     }
 
-    private static List<Integer> asked(Admin admin) {
-        return admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted()
+    private static List<Integer> asked(ClusterAdmin admin) {
+        return admin.nodes().describe().brokers().stream().map(each -> each.brokerId()).sorted()
                 .limit(BROKERS_ASKED_MAX).toList();
     }
 
     /// Returns the static config of one broker. It prefers a broker with remote storage, because others may have joined
     /// without those settings.
-    static SortedMap<String, String> configured(Admin admin) {
+    static SortedMap<String, String> configured(ClusterAdmin admin) {
         SortedMap<String, String> first = null;
         for (int id : asked(admin)) {
             SortedMap<String, String> found = configured(admin, Integer.toString(id));
@@ -104,12 +105,12 @@ final class InheritedSettings {
     }
 
     /// @return what the broker was started with; a value that it hides is null
-    private static SortedMap<String, String> configured(Admin admin, String broker) {
+    private static SortedMap<String, String> configured(ClusterAdmin admin, String broker) {
         var found = new TreeMap<String, String>();
-        collect(admin.configs(Admin.BROKER, broker, null), found);
+        collect(admin.configs().of(AdminConfigs.BROKER, broker, null), found);
         // A broker shows the values of its remote storage only to a request that names them.
         List<String> hidden = found.keySet().stream().filter(key -> found.get(key) == null).toList();
-        if (!hidden.isEmpty()) collect(admin.configs(Admin.BROKER, broker, hidden), found);
+        if (!hidden.isEmpty()) collect(admin.configs().of(AdminConfigs.BROKER, broker, hidden), found);
         return found;
     }
 

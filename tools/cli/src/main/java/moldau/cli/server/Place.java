@@ -11,7 +11,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Quorum;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeQuorumResponse;
 
@@ -29,8 +29,8 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
     /// @param own the new node's address on the listener through which `cluster` is reached
     /// @throws Failure if the cluster does not say where its controllers are
     static Place in(ClusterClients cluster, Endpoint own, Terminal terminal) {
-        DescribeClusterResponse known = cluster.admin().describeCluster(true);
-        Quorum.Status quorum = cluster.admin().quorum().describe();
+        DescribeClusterResponse known = cluster.admin().nodes().describe(true, false);
+        AdminQuorum.Status quorum = cluster.admin().quorum().describe();
         List<String> controllers = controllers(quorum);
         if (controllers.isEmpty()) {
             throw Failure.of(Exit.FAILED, "M-2022 CANNOT_JOIN",
@@ -74,7 +74,7 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
         return List.copyOf(all);
     }
 
-    static List<String> controllers(Quorum.Status quorum) {
+    static List<String> controllers(AdminQuorum.Status quorum) {
         var found = new ArrayList<String>();
         for (DescribeQuorumResponse.Node each : quorum.nodes()) {
             for (var at : each.listeners()) found.add(shown(at.host()) + ":" + at.port());
@@ -87,7 +87,7 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
     }
 
     /// Returns the lowest unused node id. The ids of registered nodes that are offline count as used.
-    private static int freeId(DescribeClusterResponse cluster, Quorum.Status quorum) {
+    private static int freeId(DescribeClusterResponse cluster, AdminQuorum.Status quorum) {
         var taken = new TreeSet<Integer>();
         for (var each : cluster.brokers()) taken.add(each.brokerId());
         for (var each : quorum.partition().currentVoters()) taken.add(each.replicaId());

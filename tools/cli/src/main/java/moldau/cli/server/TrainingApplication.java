@@ -6,10 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.common.serialization.ByteArraySerializer;
 import moldau.client.consumer.KafkaConsumer;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 
@@ -32,10 +33,10 @@ final class TrainingApplication {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private int unread;
 
-    private TrainingApplication(Admin admin, String name, Map<String, String> client, String groupProtocol,
+    private TrainingApplication(ClusterAdmin admin, String name, Map<String, String> client, String groupProtocol,
             String codec) {
         this.name = name;
-        admin.createTopic(new Admin.NewTopic(name, PARTITIONS, (short) 3, Map.of()), false);
+        admin.topics().create(new TopicSpec(name, PARTITIONS, (short) 3, Map.of()), false);
         producer = producer(with(client, Map.of("compression.type", codec)));
         transactional = producer(with(client, Map.of("transactional.id", name)));
         consumer = new KafkaConsumer<>(with(client, Map.of("group.id", name, "group.protocol", groupProtocol,
@@ -53,7 +54,7 @@ final class TrainingApplication {
         var tls = Map.of("bootstrap.servers", args[1], "security.protocol", "SSL", "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", args[2]);
         int exit = Exit.FAILED;
-        try (Admin admin = Admin.open(plain)) {
+        try (ClusterAdmin admin = ClusterAdmin.open(plain)) {
             var all = List.of(new TrainingApplication(admin, NAMES.get(0), plain, "classic", "lz4"),
                     new TrainingApplication(admin, NAMES.get(1), tls, "classic", "none"),
                     new TrainingApplication(admin, NAMES.get(2), plain, "consumer", "zstd"));

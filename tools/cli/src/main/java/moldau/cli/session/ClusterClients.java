@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.World;
 import moldau.cli.local.ClientFile;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.WholeBatches;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.consumer.RecordTimes;
-import moldau.client.net.Links;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
@@ -30,7 +30,7 @@ public final class ClusterClients implements AutoCloseable {
 
     private final Map<String, String> settings;
     private final boolean usesClientFile;
-    private Admin admin;
+    private ClusterAdmin admin;
     /// Null for this machine.
     private World world;
     /// Null if a cluster that is not there is not waited for.
@@ -53,7 +53,7 @@ public final class ClusterClients implements AutoCloseable {
         this.settings.putIfAbsent("client.id", "moldau");
     }
 
-    /// The cluster as its controllers know it; clients of it can only be an [Admin].
+    /// The cluster as its controllers know it; clients of it can only be an [ClusterAdmin].
     ///
     /// @param controllers `host:port`, by commas
     public static ClusterClients ofControllers(String controllers, Map<String, String> settings) {
@@ -91,10 +91,10 @@ public final class ClusterClients implements AutoCloseable {
     }
 
     /// Closed with the cluster.
-    public Admin admin() {
+    public ClusterAdmin admin() {
         if (admin == null) {
-            admin = Admin.open(world, settings);
-            if (start != null) start.await(admin.links());
+            admin = ClusterAdmin.open(world, settings);
+            if (start != null) start.await(admin);
         }
         return admin;
     }
@@ -109,7 +109,7 @@ public final class ClusterClients implements AutoCloseable {
         } catch (Refused | Unreachable e) {
             // With ZooKeeper one of the brokers is the controller.
             boolean hasNoQuorum = e instanceof Refused it && it.code() == Errors.UNSUPPORTED_VERSION;
-            return hasNoQuorum ? admin().describeCluster().controllerId() : -1;
+            return hasNoQuorum ? admin().nodes().describe().controllerId() : -1;
         }
     }
 
@@ -117,7 +117,7 @@ public final class ClusterClients implements AutoCloseable {
     ///
     /// @throws Refused if it is not
     public MetadataResponse.Topic topic(String name) {
-        MetadataResponse.Topic topic = admin().topic(name);
+        MetadataResponse.Topic topic = admin().topics().find(name);
         if (topic == null) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "topic " + name, null);
         return topic;
     }
@@ -138,10 +138,10 @@ public final class ClusterClients implements AutoCloseable {
     }
 
     private void await(String name, long hearsayMsMax) {
-        Links links = admin().links();
-        Wait wait = Wait.on(links);
+        ClusterAdmin admin = admin();
+        Wait wait = admin.waiting();
         while (true) {
-            MetadataResponse heard = links.metadata(List.of(name), true);
+            MetadataResponse heard = admin.topics().withBrokersCreating(name);
             short code = heard.topics().getFirst().errorCode();
             if (code == Errors.NONE || code == Errors.LEADER_NOT_AVAILABLE) return;
             long tookMs = wait.elapsedMs();
@@ -154,7 +154,7 @@ public final class ClusterClients implements AutoCloseable {
 
     private boolean createsTopics(List<MetadataResponse.Broker> brokers) {
         if (brokers.isEmpty()) return false;
-        var found = admin().configs(Admin.BROKER, Integer.toString(brokers.getFirst().nodeId()),
+        var found = admin().configs().of(AdminConfigs.BROKER, Integer.toString(brokers.getFirst().nodeId()),
                 List.of("auto.create.topics.enable"));
         return !found.isEmpty() && "true".equals(found.getFirst().value());
     }

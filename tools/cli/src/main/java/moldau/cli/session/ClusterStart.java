@@ -4,9 +4,8 @@ import java.io.PrintStream;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
-import moldau.wire.message.DescribeClusterRequest;
 
 /// Waits for a cluster that is still starting. Compose files and start scripts call Kafka's tools right after starting
 /// the broker.
@@ -19,17 +18,17 @@ record ClusterStart(PrintStream err, long msMax) {
     /// Blocks until a bootstrap server responds, even if with an error.
     ///
     /// @throws Unreachable if none responds in time
-    void await(Links links) {
-        long waitMs = msMax < 0 ? links.timeoutMs() : msMax;
-        Wait wait = Wait.on(links).upTo(waitMs);
-        long deadlineMs = links.nowMs() + Math.min(waitMs, Integer.MAX_VALUE);
+    void await(ClusterAdmin admin) {
+        long waitMs = msMax < 0 ? admin.timeoutMs() : msMax;
+        Wait wait = admin.waiting().upTo(waitMs);
+        long deadlineMs = admin.nowMs() + Math.min(waitMs, Integer.MAX_VALUE);
         boolean isTold = false;
         Unreachable last = null;
-        while (!links.bootstrap().isEmpty()) {
-            for (Endpoint each : links.bootstrap()) {
+        while (!admin.bootstrap().isEmpty()) {
+            for (Endpoint each : admin.bootstrap()) {
                 try {
                     // Both brokers and controllers support DescribeCluster.
-                    links.await(links.ask(each, DescribeClusterRequest.DEFAULT), deadlineMs);
+                    admin.await(admin.nodes().describeRequest(false, false).sendTo(each), deadlineMs);
                     return;
                 } catch (Refused there) {
                     return;

@@ -179,7 +179,7 @@ public final class Session {
     }
 
     private static List<String> topicNames(ClusterClients cluster) {
-        return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
+        return cluster.admin().topics().list().stream().map(MetadataResponse.Topic::name).toList();
     }
 
     /// Whether the person says yes to what a command is about to destroy.

@@ -9,7 +9,7 @@ import java.util.Queue;
 import moldau.cli.sql.TopicSource.Slice;
 import moldau.client.Consumer;
 import moldau.client.Refused;
-import moldau.client.net.ShortRanges;
+import moldau.client.engine.stored.ShortRanges;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 

@@ -8,11 +8,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.ReadAsOptions;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.client.WholeBatches;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
+import moldau.client.engine.stored.TimeLookup;
 import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.rest.RegistryClient;
@@ -54,19 +56,19 @@ final class TopicSource {
     }
 
     List<String> topics() {
-        return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
+        return cluster.admin().topics().list().stream().map(MetadataResponse.Topic::name).toList();
     }
 
     Extent whole(String topic) {
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         var latest = new TreeMap<TopicPartition, Long>();
-        for (TopicPartition each : admin.partitions(topic)) latest.put(each, Admin.LATEST);
+        for (TopicPartition each : admin.topics().partitions(topic)) latest.put(each, AdminOffsets.LATEST);
         // Read the high watermarks before the last stable offsets, so that records produced in between do not appear to
         // be held back by an open transaction.
-        Map<TopicPartition, Admin.Position> written = admin.offsets(latest);
-        Map<TopicPartition, Admin.Position> ends = admin.offsets(latest, READ_COMMITTED);
+        Map<TopicPartition, ListedOffset> written = admin.offsets().at(latest);
+        Map<TopicPartition, ListedOffset> ends = admin.offsets().at(latest, READ_COMMITTED);
         var slices = new ArrayList<Slice>();
-        admin.offsets(latest.keySet(), Admin.EARLIEST)
+        admin.offsets().at(latest.keySet(), AdminOffsets.EARLIEST)
                 .forEach((each, start) -> slices.add(new Slice(each, start, ends.get(each).offset())));
         return new Extent(slices.stream().filter(each -> each.size() > 0).toList(), slices.stream()
                 .map(each -> new Slice(each.partition, each.to, written.get(each.partition).offset()))

@@ -13,12 +13,11 @@ import moldau.base.fault.Malformed;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.GroupDescription;
-import moldau.client.Groups;
-import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkGroups;
 import moldau.client.engine.admin.GroupConversion;
+import moldau.client.engine.admin.GroupDescription;
+import moldau.client.engine.admin.Participants;
+import moldau.client.engine.admin.RunningStreamsGroup;
 import moldau.streams.engine.group.GroupInstances;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeGroupsResponse;
@@ -61,13 +60,13 @@ record RunningApplication(GroupDescription group, GroupInstances census, SortedS
     }
 
     private static List<String> topics(ClusterClients cluster) {
-        return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
+        return cluster.admin().topics().list().stream().map(MetadataResponse.Topic::name).toList();
     }
 
     /// Describes groups as Streams applications, and leaves out the ordinary consumer groups.
     private static List<RunningApplication> among(ClusterClients cluster, Set<String> ids, Map<String, String> groups) {
         List<String> topics = topics(cluster);
-        var bulk = new BulkGroups(cluster.admin().links());
+        var bulk = cluster.admin().groups();
         var byProtocol = ids.stream().collect(Collectors.partitioningBy(id -> groups.get(id).equals(STREAMS)));
         var streams = bulk.running(byProtocol.get(true)).allExcept(Errors.GROUP_ID_NOT_FOUND);
         // A group with the consumer protocol is not found among the classic ones.
@@ -86,12 +85,12 @@ record RunningApplication(GroupDescription group, GroupInstances census, SortedS
         return found;
     }
 
-    private static RunningApplication of(StreamsGroups.Running group, SortedSet<String> topics) {
+    private static RunningApplication of(RunningStreamsGroup group, SortedSet<String> topics) {
         return new RunningApplication(GroupConversion.of(group), GroupInstances.of(group), topics);
     }
 
     private static Optional<RunningApplication> of(DescribeGroupsResponse.Group group, SortedSet<String> topics) {
-        Groups.Participants members = GroupConversion.participants(group);
+        Participants members = GroupConversion.participants(group);
         boolean isStreams = members.assignor().equals(GroupInstances.ASSIGNOR);
         if (!isStreams && (topics.isEmpty() || !members.assignor().isEmpty())) return Optional.empty();
         return Optional.of(new RunningApplication(

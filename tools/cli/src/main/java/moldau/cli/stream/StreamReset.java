@@ -10,10 +10,9 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminGroupOffsets;
+import moldau.client.engine.admin.AdminOffsets;
 
 /// `moldau stream reset NAME`: deletes an application's internal topics, and resets its inputs to the earliest offsets.
 final class StreamReset {
@@ -36,10 +35,10 @@ final class StreamReset {
                     .hint("which", "moldau stream describe " + name)
                     .hint("after a stop", "wait until session.timeout.ms has passed, or close with LEAVE_GROUP");
         }
-        Groups groups = cluster.admin().groups();
+        AdminGroupOffsets offsets = cluster.admin().groupOffsets();
         List<TopicPartition> own = new ArrayList<>();
         List<TopicPartition> inputs = new ArrayList<>();
-        for (TopicPartition each : groups.committed(name).keySet()) {
+        for (TopicPartition each : offsets.committed(name).keySet()) {
             (application.topics().contains(each.topic()) ? own : inputs).add(each);
         }
         for (String each : application.topics()) terminal.out().println("This will delete topic " + each);
@@ -47,10 +46,10 @@ final class StreamReset {
             terminal.out().println("This will rewind topic " + each + " to its start");
         }
         if (!Session.isConfirmed(terminal, given, "This will reset application " + name + ".")) return Exit.FAILED;
-        if (!own.isEmpty()) groups.deleteOffsets(name, own);
-        Map<TopicPartition, Long> starts = new TreeMap<>(cluster.admin().offsets(inputs, Admin.EARLIEST));
-        if (!starts.isEmpty()) groups.commit(name, starts);
-        new BulkTopics(cluster.admin().links()).deleteAll(application.topics()).all();
+        if (!own.isEmpty()) offsets.delete(name, own);
+        Map<TopicPartition, Long> starts = new TreeMap<>(cluster.admin().offsets().at(inputs, AdminOffsets.EARLIEST));
+        if (!starts.isEmpty()) offsets.commit(name, starts);
+        cluster.admin().topics().deleteAll(application.topics()).all();
         return Exit.OK;
     }
 }

@@ -44,7 +44,7 @@ record TaskMove(TaskId task, GroupInstances.Process from, GroupInstances.Process
     private static Map<TaskId, RestoreStatus> noted(ClusterClients cluster, String application) {
         Map<TaskId, RestoreStatus> noted = new HashMap<>();
         try {
-            cluster.admin().groups().committed(MoveNote.group(application)).forEach((changelog, at) -> {
+            cluster.admin().groupOffsets().committed(MoveNote.group(application)).forEach((changelog, at) -> {
                 MoveNote note = MoveNote.read(changelog.partition(), at.metadata(), System.currentTimeMillis());
                 if (note != null) noted.put(note.task(), note.filling());
             });

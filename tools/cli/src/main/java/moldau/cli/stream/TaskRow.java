@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import moldau.cli.group.GroupRow;
 import moldau.cli.group.GroupRows;
 import moldau.cli.session.ClusterClients;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.engine.group.GroupInstances;
 import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.processor.TaskId;
@@ -23,7 +23,7 @@ record TaskRow(TaskId id, GroupInstances.Process runner, List<GroupInstances.Pro
         RestoreStatus filling) {
     static List<TaskRow> of(ClusterClients cluster, RunningApplication application) {
         Map<TopicPartition, GroupRow> inputs = inputs(cluster, application);
-        Map<TopicPartition, Groups.Committed> committed = cluster.admin().groups().committed(application.id());
+        Map<TopicPartition, Committed> committed = cluster.admin().groupOffsets().committed(application.id());
         Map<TaskId, TaskRow> rows = new TreeMap<>();
         for (GroupInstances.Process runner : application.census().processes()) {
             runner.active().forEach((task, partitions) -> rows.put(task, new TaskRow(task, runner,
@@ -34,7 +34,7 @@ record TaskRow(TaskId id, GroupInstances.Process runner, List<GroupInstances.Pro
     }
 
     private static RestoreStatus filling(
-            Collection<TopicPartition> inputs, Map<TopicPartition, Groups.Committed> committed) {
+            Collection<TopicPartition> inputs, Map<TopicPartition, Committed> committed) {
         return inputs.stream().map(committed::get).filter(Objects::nonNull)
                 .map(each -> RestoreStatus.read(each.metadata(), System.currentTimeMillis())).filter(Objects::nonNull)
                 .findFirst().orElse(null);

@@ -33,7 +33,9 @@ public final class ClientsCommand {
                         "no broker lists its clients. " + census.gaps().getFirst());
             }
             // A misspelled topic must not look like one that nobody uses.
-            if (census.rows().isEmpty() && !filter.topic().isEmpty()) cluster.admin().partitions(filter.topic());
+            if (census.rows().isEmpty() && !filter.topic().isEmpty()) {
+                cluster.admin().topics().partitions(filter.topic());
+            }
             if (given.has("-o")) {
                 for (ClientUsage each : census.rows()) terminal.out().println(PlainJson.write(each.json()));
             } else {

@@ -15,13 +15,13 @@ import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.record.SearchBounds;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
@@ -124,15 +124,15 @@ public final class Consume {
 
     private static void alone(Reading reading, Arguments given, ClusterClients cluster, List<String> topics, Span span,
             Map<String, String> settings) {
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         var partitions = new ArrayList<TopicPartition>();
         if (given.has("--partition")) {
             partitions.add(new TopicPartition(topics.getFirst(), given.integer("--partition", 0, 0)));
         } else {
-            partitions.addAll(new BulkTopics(admin.links()).allPartitions(topics));
+            partitions.addAll(admin.topics().allPartitions(topics));
         }
         Map<TopicPartition, Long> from = new TreeMap<>(Span.offsets(reading.terminal, admin, partitions, span.from()));
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
         // A read with an end looks complete, so it resets by itself and says what it has missed.
         boolean hasEnd = span.to() != null || given.has("--exit");
         reading.resetsByItself = hasEnd && !cluster.settings().containsKey(OFFSET_RESET);
@@ -175,8 +175,8 @@ public final class Consume {
 
     /// Where to stop in each partition; null to go on. Of several partitions some may never reach the end of a range,
     /// so there it is not waited for unless that is asked.
-    private static Map<TopicPartition, Long> to(Terminal terminal, Arguments given, Admin admin, Consumer consumer,
-            List<TopicPartition> partitions, Span span) {
+    private static Map<TopicPartition, Long> to(Terminal terminal, Arguments given, ClusterAdmin admin,
+            Consumer consumer, List<TopicPartition> partitions, Span span) {
         if (span.to() == null && !given.has("--exit")) return null;
         Map<TopicPartition, Long> to = span.to() == null
                 ? new TreeMap<>() : Span.offsets(terminal, admin, partitions, span.to());
@@ -211,7 +211,8 @@ public final class Consume {
                 return;
             }
             while (!isMember[0] && reading.goesOn()) reading.poll(consumer, JOINING_WAIT);
-            Map<TopicPartition, Long> ends = cluster.admin().offsets(List.copyOf(consumer.assignment()), Admin.LATEST);
+            Map<TopicPartition, Long> ends = cluster.admin().offsets().at(List.copyOf(consumer.assignment()),
+                    AdminOffsets.LATEST);
             Map<TopicPartition, Long> to = consumer.endOffsets(consumer.assignment());
             reading.explainEnds(to, ends);
             reading.until(consumer, to);
@@ -267,7 +268,8 @@ public final class Consume {
         }
 
         private void reset(Consumer consumer) {
-            Map<TopicPartition, Long> ends = consumer.admin().offsets(List.copyOf(consumer.assignment()), Admin.LATEST);
+            Map<TopicPartition, Long> ends = consumer.admin().offsets().at(List.copyOf(consumer.assignment()),
+                    AdminOffsets.LATEST);
             consumer.beginningOffsets(consumer.assignment()).forEach((each, first) -> {
                 long position = consumer.position(each);
                 if (position >= first && position <= ends.get(each)) return;

@@ -13,10 +13,11 @@ import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
 import moldau.client.Refused;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.AdminShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 
 /// `moldau consume TOPIC... --share GROUP`: prints and acknowledges records as a member of a share group.
@@ -42,8 +43,8 @@ final class ConsumeQueue {
     static void run(Terminal terminal, Arguments given, ClusterClients cluster, List<String> topics,
             boolean fromBeginning, Consumer<Received> print) {
         String group = given.get("--share", "");
-        var partitions = new BulkTopics(cluster.admin().links()).allPartitions(topics);
-        ShareGroups shares = cluster.admin().groups().shares();
+        var partitions = cluster.admin().topics().allPartitions(topics);
+        AdminShareOffsets shares = cluster.admin().shareOffsets();
         if (fromBeginning) begin(cluster.admin(), group, partitions);
         var settings = new HashMap<>(cluster.settings());
         Session.choose(settings, given, "--share", "group.id", group);
@@ -60,16 +61,16 @@ final class ConsumeQueue {
         }
     }
 
-    private static void begin(moldau.client.Admin admin, String group, List<TopicPartition> partitions) {
-        ShareGroups shares = admin.groups().shares();
+    private static void begin(ClusterAdmin admin, String group, List<TopicPartition> partitions) {
+        AdminShareOffsets shares = admin.shareOffsets();
         var fresh = new ArrayList<TopicPartition>();
         shares.offsets(group, partitions).forEach((each, standing) -> {
             if (standing.start() < 0) fresh.add(each);
         });
         if (fresh.isEmpty()) return;
         try {
-            for (Refused each : shares.alterOffsets(group,
-                    admin.offsets(fresh, moldau.client.Admin.EARLIEST)).values()) throw each;
+            for (Refused each : shares.alter(group,
+                    admin.offsets().at(fresh, AdminOffsets.EARLIEST)).values()) throw each;
         } catch (Refused refused) {
             if (refused.code() != Errors.NON_EMPTY_GROUP) throw refused;
             throw Failure.usage("share group " + group + " has members, so its settings decide where it starts reading "

@@ -3,10 +3,10 @@ package moldau.cli.topic;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.SortedMap;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
+import moldau.client.engine.admin.AdminTransactions;
 import moldau.status.BlockingTransaction;
 
 /// Prints long-running open transactions for `moldau topic describe`. They block `read_committed` consumers.
@@ -14,7 +14,7 @@ final class HeldBack {
     private HeldBack() {}
 
     /// @param ends the high watermark of each partition
-    static void print(PrintStream out, Admin admin, SortedMap<TopicPartition, Long> ends) {
+    static void print(PrintStream out, ClusterAdmin admin, SortedMap<TopicPartition, Long> ends) {
         long nowMs = System.currentTimeMillis();
         List<BlockingTransaction> open;
         try {
@@ -34,7 +34,7 @@ final class HeldBack {
     }
 
     private static String blame(BlockingTransaction open) {
-        TransactionStates.Described known = open.coordinated();
+        AdminTransactions.Described known = open.coordinated();
         if (known != null) {
             String id = known.transaction().transactionalId();
             return id + ", which times out " + known.transaction().transactionTimeoutMs() / 1_000

@@ -17,12 +17,13 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
 import moldau.cli.topic.ImportJournal.Checkpoint;
-import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
 
 /// Lets an interrupted import resume without duplicates. A transaction would not do that, because most consumers read
@@ -90,7 +91,7 @@ final class ImportProgress {
     private String topicIdentity() {
         var id = cluster.topic(topic).topicId();
         if (!id.isZero()) return id.toString();
-        String name = cluster.admin().describeCluster().clusterId() + '/' + topic;
+        String name = cluster.admin().nodes().describe().clusterId() + '/' + topic;
         return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
@@ -131,7 +132,7 @@ final class ImportProgress {
     private void findWritten() {
         var planned = new HashMap<Long, Integer>();
         for (long each : earlier.next()) planned.merge(each, 1, Integer::sum);
-        List<TopicPartition> partitions = cluster.admin().partitions(topic);
+        List<TopicPartition> partitions = cluster.admin().topics().partitions(topic);
         Map<TopicPartition, Long> ends = replicatedEnds(partitions);
         try (Consumer consumer = cluster.consumer(Map.of("auto.offset.reset", "earliest",
                         "isolation.level", "read_uncommitted", "enable.auto.commit", "false"));
@@ -159,12 +160,12 @@ final class ImportProgress {
     /// Waits until the high watermarks reach the log end offsets, and returns them. Below `min.insync.replicas`, rows
     /// of the earlier import can lie above the high watermark, where they would not be found and yet appear later.
     private Map<TopicPartition, Long> replicatedEnds(List<TopicPartition> partitions) {
-        Admin admin = cluster.admin();
-        Map<TopicPartition, Long> written = admin.logEnds(partitions);
-        Wait wait = Wait.on(admin.links()).upTo(REPLICATION_WAIT_MS).every(POLL.toMillis());
+        ClusterAdmin admin = cluster.admin();
+        Map<TopicPartition, Long> written = admin.offsets().logEnds(partitions);
+        Wait wait = admin.waiting().upTo(REPLICATION_WAIT_MS).every(POLL.toMillis());
         while (true) {
             boolean isLastLook = wait.isOver();
-            Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+            Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
             TopicPartition behind =
                     partitions.stream().filter(each -> ends.get(each) < written.get(each)).findFirst().orElse(null);
             if (behind == null) return ends;
@@ -220,7 +221,7 @@ final class ImportProgress {
     /// Writes a checkpoint to the journal. All records sent so far must have been acknowledged.
     void noteCheckpoint() {
         var offsets = new TreeMap<Integer, Long>();
-        cluster.admin().offsets(cluster.admin().partitions(topic), Admin.LATEST)
+        cluster.admin().offsets().at(cluster.admin().topics().partitions(topic), AdminOffsets.LATEST)
                 .forEach((each, end) -> offsets.put(each.partition(), end));
         long[] next = Arrays.copyOfRange(hashes, (int) Math.min(records, hashCount),
                 (int) Math.min(records + CHECKPOINT_RECORDS, hashCount));

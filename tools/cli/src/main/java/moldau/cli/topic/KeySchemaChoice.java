@@ -2,7 +2,7 @@ package moldau.cli.topic;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.registry.key.KeyForm;
 import moldau.registry.record.InputValues;
 import moldau.registry.record.RecordEncoder;
@@ -12,12 +12,12 @@ import moldau.wire.batch.SchemaMark;
 /// Finds the schema of a topic's keys, for a `moldau produce` that serializes values and names no `--key-schema`. As
 /// text, such a key would go to another partition, replace nothing in a compacted topic, and fail its deserializer.
 final class KeySchemaChoice {
-    private final Supplier<Admin> admin;
+    private final Supplier<ClusterAdmin> admin;
     private final RegistryClient registry;
     private final String topic;
     private final Consumer<String> notices;
 
-    KeySchemaChoice(Supplier<Admin> admin, RegistryClient registry, String topic, Consumer<String> notices) {
+    KeySchemaChoice(Supplier<ClusterAdmin> admin, RegistryClient registry, String topic, Consumer<String> notices) {
         this.admin = admin;
         this.registry = registry;
         this.topic = topic;

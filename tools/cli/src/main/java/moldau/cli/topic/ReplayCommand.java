@@ -19,7 +19,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Received;
@@ -97,8 +97,8 @@ public final class ReplayCommand {
     }
 
     private static ReplayRequest request(
-            Terminal terminal, Arguments given, Admin admin, String topic, Span span, Decoding decoding) {
-        List<TopicPartition> partitions = admin.partitions(topic);
+            Terminal terminal, Arguments given, ClusterAdmin admin, String topic, Span span, Decoding decoding) {
+        List<TopicPartition> partitions = admin.topics().partitions(topic);
         if (given.has("--partition")) {
             int index = given.integer("--partition", 0, 0);
             if (index >= partitions.size()) throw given.grammar().misused(topic + " has no partition " + index);

@@ -15,10 +15,11 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.TimeLookup;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.stored.TimeLookup;
 import moldau.registry.format.EpochUnit;
 import moldau.wire.Errors;
 
@@ -113,26 +114,26 @@ public record Span(Point from, Point to) {
 
     /// The offsets that a point means now.
     public static Map<TopicPartition, Long> offsets(
-            Terminal terminal, Admin admin, List<TopicPartition> partitions, Point point) {
+            Terminal terminal, ClusterAdmin admin, List<TopicPartition> partitions, Point point) {
         Map<TopicPartition, Long> found = new TreeMap<>();
         switch (point) {
             case Point.At(long offset) -> {
-                Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
+                Map<TopicPartition, Long> starts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
                 starts.forEach((each, start) -> found.put(each, Math.max(start, offset)));
             }
-            case Point.Start(long plus) -> admin.offsets(partitions, Admin.EARLIEST)
+            case Point.Start(long plus) -> admin.offsets().at(partitions, AdminOffsets.EARLIEST)
                     .forEach((each, start) -> found.put(each, plus > Long.MAX_VALUE - start ? Long.MAX_VALUE : start
                             + plus));
             case Point.End(long minus) -> {
                 Map<TopicPartition, Long> starts = minus == 0
-                        ? Map.of() : admin.offsets(partitions, Admin.EARLIEST);
-                admin.offsets(partitions, Admin.LATEST).forEach((each, end) ->
+                        ? Map.of() : admin.offsets().at(partitions, AdminOffsets.EARLIEST);
+                admin.offsets().at(partitions, AdminOffsets.LATEST).forEach((each, end) ->
                         found.put(each, Math.max(starts.getOrDefault(each, 0L), end - minus)));
             }
             // To a broker, a negative timestamp is a code, such as the one for the end of the log.
-            case Point.Time(long ms) when ms < 0 -> found.putAll(admin.offsets(partitions, Admin.EARLIEST));
+            case Point.Time(long ms) when ms < 0 -> found.putAll(admin.offsets().at(partitions, AdminOffsets.EARLIEST));
             case Point.Time(long ms) -> {
-                Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+                Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
                 Map<TopicPartition, Long> firsts = TimeLookup.firstOffsets(admin, partitions, ms);
                 ends.forEach((each, end) -> {
                     long first = firsts.containsKey(each) ? firsts.get(each) : readUpTo(terminal, admin, each, ms, end);
@@ -144,7 +145,8 @@ public record Span(Point from, Point to) {
     }
 
     /// Whoever trims a topic may lack the right to read it, and must learn why it is needed here.
-    private static long readUpTo(Terminal terminal, Admin admin, TopicPartition partition, long timeMs, long end) {
+    private static long readUpTo(Terminal terminal, ClusterAdmin admin, TopicPartition partition, long timeMs,
+            long end) {
         try (Waiting _ = Waiting.tell(terminal, () -> "reading " + partition + ", whose leader cannot find the time")) {
             return TimeLookup.firstOffsetByReading(admin, partition, timeMs, end);
         } catch (Refused refused) {

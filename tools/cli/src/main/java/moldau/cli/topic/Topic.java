@@ -19,9 +19,13 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.wire.Errors;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.CreateTopicsResponse;
@@ -94,11 +98,11 @@ public final class Topic {
     }
 
     private static void create(PrintStream out, ClusterClients cluster, Arguments given, String name) {
-        var wanted = new Admin.NewTopic(name, given.integer("--partitions", -1),
+        var wanted = new TopicSpec(name, given.integer("--partitions", -1),
                 given.small("--replicas", -1), configs(given));
         CreateTopicsResponse.Topic made;
         try {
-            made = cluster.admin().createTopic(wanted, given.has("--dry-run"));
+            made = cluster.admin().topics().create(wanted, given.has("--dry-run"));
         } catch (Refused refused) {
             if (refused.code() != Errors.TOPIC_ALREADY_EXISTS || !given.has("--if-not-exists")) throw refused;
             cluster.awaitMade(name);
@@ -127,19 +131,20 @@ public final class Topic {
 
     private static void describe(PrintStream out, ClusterClients cluster, String name, boolean isJson) {
         MetadataResponse.Topic topic = cluster.topic(name);
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         var partitions = new ArrayList<TopicPartition>();
         for (MetadataResponse.Partition each : topic.partitions()) {
             partitions.add(new TopicPartition(name, each.partitionIndex()));
         }
-        SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        SortedMap<TopicPartition, Long> starts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
+        SortedMap<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
         Map<String, String> configs = new TreeMap<>();
         Map<String, String> managed = new TreeMap<>();
         // Our own settings are told to those who ask for them by name.
         List<DescribeConfigsResponse.Config> durability =
-                admin.configs(Admin.TOPIC, name, List.of("moldau.durability"));
-        for (DescribeConfigsResponse.Config each : TopicState.setApart(admin.configs(Admin.TOPIC, name, null))) {
+                admin.configs().of(AdminConfigs.TOPIC, name, List.of("moldau.durability"));
+        for (DescribeConfigsResponse.Config each
+                : TopicState.setApart(admin.configs().of(AdminConfigs.TOPIC, name, null))) {
             if (TopicState.isApart(each)) managed.put(each.name(), each.value());
             if (each.configSource() == OWN_CONFIG) configs.put(each.name(), each.value());
         }
@@ -207,19 +212,19 @@ public final class Topic {
         }
         return Session.run(terminal, given, name, cluster -> {
             cluster.topic(name);
-            Admin admin = cluster.admin();
+            ClusterAdmin admin = cluster.admin();
             expectSettings(admin, name, given.all("--unset"));
             if (given.has("--partitions")) {
-                admin.createPartitions(name, given.integer("--partitions", 0), null);
+                admin.topics().createPartitions(name, given.integer("--partitions", 0), null);
                 terminal.out().println(name + " has " + given.get("--partitions", "") + " partitions");
             }
             if (!configs.isEmpty() || given.has("--unset")) {
-                var changes = new ArrayList<Admin.ConfigOp>();
-                configs.forEach((key, value) -> changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
+                var changes = new ArrayList<ConfigOp>();
+                configs.forEach((key, value) -> changes.add(new ConfigOp(key, ConfigOp.SET, value)));
                 for (String key : given.all("--unset")) {
-                    changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
+                    changes.add(new ConfigOp(key, ConfigOp.DELETE, null));
                 }
-                admin.alterConfigs(Admin.TOPIC, name, changes);
+                admin.configs().alter(AdminConfigs.TOPIC, name, changes);
                 configs.forEach((key, value) -> terminal.out().println(name + ": " + key + "=" + value));
                 for (String key : given.all("--unset")) terminal.out().println(name + ": " + key + " is the default");
             }
@@ -228,12 +233,12 @@ public final class Topic {
     }
 
     /// A cluster takes it without a word that a setting is removed which there never was.
-    private static void expectSettings(Admin admin, String topic, List<String> keys) {
+    private static void expectSettings(ClusterAdmin admin, String topic, List<String> keys) {
         if (keys.isEmpty()) return;
         var known = new ArrayList<String>();
-        for (var each : admin.configs(Admin.TOPIC, topic, null)) known.add(each.name());
+        for (var each : admin.configs().of(AdminConfigs.TOPIC, topic, null)) known.add(each.name());
         // Some are told only to those who ask for them by name.
-        for (var each : admin.configs(Admin.TOPIC, topic, keys)) known.add(each.name());
+        for (var each : admin.configs().of(AdminConfigs.TOPIC, topic, keys)) known.add(each.name());
         for (String key : keys) {
             if (known.contains(key)) continue;
             Failure failure = Failure.usage("topics have no setting '" + key + "'");
@@ -257,7 +262,7 @@ public final class Topic {
                 String plan = "This will delete " + name + " (" + Amounts.many(partitions,
                         "partition") + ") with all records.";
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
-                cluster.admin().deleteTopic(name);
+                cluster.admin().topics().delete(name);
                 terminal.out().println("deleted " + name);
                 TopicUndelete.tellIfKept(terminal, cluster, topic);
                 return Exit.OK;

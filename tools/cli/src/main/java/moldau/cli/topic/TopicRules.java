@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
 
 /// What the settings of a topic and of its producer demand of each record. An import checks all its records against
 /// them first, because brokers would refuse a record only after they have taken the ones before it.
@@ -39,7 +39,7 @@ final class TopicRules {
     static TopicRules of(ClusterClients cluster, String topic, Map<String, String> chosen, Consumer<String> notice) {
         var settings = new HashMap<String, String>();
         try {
-            cluster.admin().configs(Admin.TOPIC, topic,
+            cluster.admin().configs().of(AdminConfigs.TOPIC, topic,
                     List.of(POLICY, RETENTION, TIMESTAMP_TYPE, AFTER_MAX, BEFORE_MAX, MESSAGE_SIZE))
                     .forEach(each -> settings.put(each.name(), each.value()));
         } catch (Refused e) {

@@ -10,11 +10,9 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.wire.Errors;
-import moldau.wire.message.DeleteRecordsResponse;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// `moldau topic trim NAME --before offset`: deletes a topic's oldest records with DeleteRecords.
 final class TopicTrim {
@@ -36,12 +34,12 @@ final class TopicTrim {
     }
 
     private static int trim(Terminal terminal, Arguments given, ClusterClients cluster, String name, Span.Point point) {
-        Admin admin = cluster.admin();
+        ClusterAdmin admin = cluster.admin();
         List<TopicPartition> partitions = given.has("--partition")
                 ? List.of(new TopicPartition(name, given.integer("--partition", 0, 0)))
-                : admin.partitions(name);
-        SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+                : admin.topics().partitions(name);
+        SortedMap<TopicPartition, Long> starts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
+        SortedMap<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
         Map<TopicPartition, Long> before = new TreeMap<>(Span.offsets(terminal, admin, partitions, point));
         before.replaceAll((each, offset) -> Math.min(offset, ends.get(each)));
         before.entrySet().removeIf(each -> each.getValue() <= starts.get(each.getKey()));
@@ -55,10 +53,7 @@ final class TopicTrim {
         if (given.has("--dry-run")) return Exit.OK;
         if (!Session.isConfirmed(terminal, given,
                 "This will delete the records before these offsets.")) return Exit.FAILED;
-        for (var each : admin.deleteRecords(before).entrySet()) {
-            DeleteRecordsResponse.Partition row = each.getValue();
-            if (row.errorCode() != Errors.NONE) throw new Refused(row.errorCode(), each.getKey().toString(), null);
-        }
+        admin.offsets().deleteRecords(before).await().all();
         return Exit.OK;
     }
 }

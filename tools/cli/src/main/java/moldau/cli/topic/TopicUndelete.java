@@ -11,12 +11,10 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.TopicTrash;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkConfigs;
-import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.UndeletedTopic;
 import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
 import moldau.wire.message.MetadataResponse;
@@ -44,7 +42,7 @@ final class TopicUndelete {
     private static void list(Terminal terminal, ClusterClients cluster, boolean isJson) {
         var table = new Table("TOPIC", "PARTITIONS", "DELETED", "KEPT FOR", "ID");
         long nowMs = System.currentTimeMillis();
-        for (DeletedTopic each : new TopicTrash(cluster.admin()).list()) {
+        for (DeletedTopic each : cluster.admin().trash().list()) {
             if (isJson) {
                 terminal.out().println(new JsonObject().with("name", each.name()).with("id", each.topicId().toString())
                         .with("partitions", each.partitionCount()).with("deletedMs", each.deletedMs())
@@ -70,13 +68,13 @@ final class TopicUndelete {
                     .hint("from a backup", "moldau restore LOCATION --topics " + name);
         }
         DeletedTopic chosen = kept.getLast();
-        if (cluster.admin().topic(name) != null) {
+        if (cluster.admin().topics().find(name) != null) {
             throw Failure.of(Exit.FAILED, "M-1036 TOPIC_ALREADY_EXISTS",
                     "another topic has the name '" + name + "' now")
                     .hint("delete it first", "moldau topic delete " + name)
                     .hint("then", "moldau topic undelete " + name + " --id " + chosen.topicId());
         }
-        new TopicTrash(cluster.admin()).undelete(name, chosen.topicId());
+        cluster.admin().trash().undelete(name, chosen.topicId());
         cluster.awaitMade(name);
         terminal.out().println("undeleted " + name + ", which was deleted "
                 + span(System.currentTimeMillis() - chosen.deletedMs()) + " ago");
@@ -87,7 +85,7 @@ final class TopicUndelete {
 
     /// The deleted topics of a name, the oldest deletion first.
     private static List<DeletedTopic> named(ClusterClients cluster, String name) {
-        return new TopicTrash(cluster.admin()).list().stream().filter(each -> each.name().equals(name)).toList();
+        return cluster.admin().trash().list().stream().filter(each -> each.name().equals(name)).toList();
     }
 
     /// Tells the user if the deleted topic can be undeleted. It uses standard error, because scripts parse the output.
@@ -103,10 +101,10 @@ final class TopicUndelete {
     }
 
     /// Describes a disk that is too full to retain the deleted topic, or returns null if none is found.
-    private static String shortage(Admin admin, MetadataResponse.Topic topic) {
+    private static String shortage(ClusterAdmin admin, MetadataResponse.Topic topic) {
         var brokers = topic.partitions().stream().flatMap(it -> it.replicaNodes().stream()).distinct().toList();
-        var settings = new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, List.of(FREE_PERCENT)).await();
-        var logDirs = new BulkLogDirs(admin.links()).describe(settings.successes().keySet()).await();
+        var settings = admin.configs().describe(AdminConfigs.BROKER, brokers, List.of(FREE_PERCENT)).await();
+        var logDirs = admin.logDirs().describe(settings.successes().keySet()).await();
         for (int broker : brokers) {
             try {
                 int percent = settings.get(broker).stream()
@@ -126,11 +124,11 @@ final class TopicUndelete {
     /// Deletes a topic for good, with every deleted topic of its name.
     static int purge(Terminal terminal, Arguments given, ClusterClients cluster, String name) {
         var ids = new ArrayList<>(named(cluster, name).stream().map(DeletedTopic::topicId).toList());
-        if (ids.isEmpty() || cluster.admin().topic(name) != null) ids.add(cluster.topic(name).topicId());
+        if (ids.isEmpty() || cluster.admin().topics().find(name) != null) ids.add(cluster.topic(name).topicId());
         String plan = "This will delete " + name + " for good, with all records"
                 + (ids.size() > 1 ? " and all earlier topics of that name." : ".");
         if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
-        ids.forEach(id -> new TopicTrash(cluster.admin()).purge(name, id));
+        ids.forEach(id -> cluster.admin().trash().purge(name, id));
         terminal.out().println("deleted " + name + " for good");
         return Exit.OK;
     }

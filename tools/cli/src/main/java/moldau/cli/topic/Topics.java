@@ -11,8 +11,9 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.MetadataResponse;
 
 /// `moldau topics`: all topics, how many partitions, replicas and records they have.
@@ -29,7 +30,7 @@ public final class Topics {
 
     private static int list(Terminal terminal, Arguments given, ClusterClients cluster) {
         var topics = new ArrayList<MetadataResponse.Topic>();
-        for (MetadataResponse.Topic each : cluster.admin().topics()) {
+        for (MetadataResponse.Topic each : cluster.admin().topics().list()) {
             if (given.has("--all") || !each.isInternal()) topics.add(each);
         }
         String output = given.get("-o", "");
@@ -72,9 +73,10 @@ public final class Topics {
                 if (each.leaderId() >= 0) led.add(new TopicPartition(topic.name(), each.partitionIndex()));
             }
         }
-        Admin admin = cluster.admin();
-        admin.offsets(led, Admin.LATEST).forEach((at, end) -> counts.merge(at.topic(), end, Long::sum));
-        admin.offsets(led, Admin.EARLIEST).forEach((at, start) -> counts.merge(at.topic(), -start, Long::sum));
+        ClusterAdmin admin = cluster.admin();
+        admin.offsets().at(led, AdminOffsets.LATEST).forEach((at, end) -> counts.merge(at.topic(), end, Long::sum));
+        admin.offsets().at(led, AdminOffsets.EARLIEST)
+                .forEach((at, start) -> counts.merge(at.topic(), -start, Long::sum));
         return counts;
     }
 }

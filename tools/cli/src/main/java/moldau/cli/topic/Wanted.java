@@ -37,7 +37,7 @@ record Wanted(List<String> words, Pattern pattern) {
     /// Returns the topic names, with patterns matched against the cluster's current topics.
     List<String> names(ClusterClients cluster, Grammar grammar) {
         if (pattern == null) return words;
-        List<String> names = cluster.admin().topics().stream()
+        List<String> names = cluster.admin().topics().list().stream()
                 .filter(each -> !each.isInternal())
                 .map(MetadataResponse.Topic::name)
                 .filter(each -> pattern.matcher(each).matches())

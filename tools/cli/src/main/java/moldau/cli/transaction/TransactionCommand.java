@@ -10,9 +10,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.TransactionStates;
+import moldau.client.engine.admin.AdminTransactions;
 import moldau.wire.message.DescribeTransactionsResponse;
-import moldau.wire.message.ListTransactionsRequest;
 
 /// `moldau txn ls|describe|abort`.
 public final class TransactionCommand {
@@ -38,13 +37,13 @@ public final class TransactionCommand {
                 .choice("-o,--output", "json", "print one line of JSON for each entry"), words);
         if (given == null) return Exit.OK;
         long longerMs = given.has("--longer") ? given.durationMs("--longer") : -1;
-        var request = ListTransactionsRequest.DEFAULT.withDurationFilter(longerMs)
-                .withStateFilters(given.has("--open") || longerMs >= 0 ? OPEN : List.of());
+        List<String> states = given.has("--open") || longerMs >= 0 ? OPEN : List.of();
+        var filter = new AdminTransactions.Filter(states, List.of(), longerMs, null);
         return Session.run(terminal, given, null, cluster -> {
-            List<TransactionStates.Listed> found = cluster.admin().transactions().list(request);
+            List<AdminTransactions.Listed> found = cluster.admin().transactions().list(filter);
             boolean isJson = given.get("-o", "").equals("json");
             var table = new Table("TRANSACTIONAL ID", "STATE", "PRODUCER", "COORDINATOR");
-            for (TransactionStates.Listed each : found) {
+            for (AdminTransactions.Listed each : found) {
                 var it = each.transaction();
                 if (isJson) {
                     terminal.out().println(new JsonObject().with("id", it.transactionalId())
@@ -65,14 +64,14 @@ public final class TransactionCommand {
         if (given == null) return Exit.OK;
         String id = given.onlyWord("a transactional id");
         return Session.run(terminal, given, null, cluster -> {
-            TransactionStates.Described found = cluster.admin().transactions().describe(id);
+            AdminTransactions.Described found = cluster.admin().transactions().describe(id);
             if (given.get("-o", "").equals("json")) terminal.out().println(json(found));
             else print(terminal.out(), found);
             return Exit.OK;
         });
     }
 
-    private static void print(PrintStream out, TransactionStates.Described found) {
+    private static void print(PrintStream out, AdminTransactions.Described found) {
         DescribeTransactionsResponse.Transaction it = found.transaction();
         out.println(it.transactionalId() + ": " + it.transactionState());
         out.println("  producer " + it.producerId() + ", epoch " + it.producerEpoch()
@@ -91,7 +90,7 @@ public final class TransactionCommand {
         table.print(out);
     }
 
-    private static String json(TransactionStates.Described found) {
+    private static String json(AdminTransactions.Described found) {
         DescribeTransactionsResponse.Transaction it = found.transaction();
         var partitions = new ArrayList<String>();
         for (var topic : it.topics()) {
@@ -109,12 +108,12 @@ public final class TransactionCommand {
         if (given == null) return Exit.OK;
         String id = given.onlyWord("a transactional id");
         return Session.run(terminal, given, null, cluster -> {
-            TransactionStates states = cluster.admin().transactions();
+            AdminTransactions states = cluster.admin().transactions();
             String state = states.describe(id).transaction().transactionState();
             String plan = "The open transaction of " + id + " (" + state
                     + ") will be aborted, and its producer fenced.";
             if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
-            states.terminate(id);
+            states.fence(id);
             terminal.out().println("fenced " + id + "; it has no open transaction");
             return Exit.OK;
         });

@@ -78,7 +78,7 @@ public final class LoginCommand {
     }
 
     private static int checkConnection(ClusterClients cluster) {
-        cluster.admin().describeCluster();
+        cluster.admin().nodes().describe();
         return Exit.OK;
     }
 

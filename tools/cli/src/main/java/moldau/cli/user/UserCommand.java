@@ -54,7 +54,7 @@ public final class UserCommand {
             cluster.admin().users().set(name, ScramMechanism.SHA_512, ITERATIONS, new Secret(password));
             if (given.has("--out")) {
                 var files = new ClientFiles(Path.of(given.get("--out", "")), cluster.settings())
-                        .withBrokers(cluster.admin().links().metadata(List.of(), false).brokers().stream()
+                        .withBrokers(cluster.admin().nodes().metadata().brokers().stream()
                                 .map(each -> new Endpoint(each.host(), each.port()).toString()).toList());
                 files.write(name, password);
                 terminal.out().println("user " + name + " can authenticate with " + given.get("--out", ""));
@@ -65,7 +65,7 @@ public final class UserCommand {
             } else {
                 terminal.out().println("user " + name + ", password " + password + " (not shown again)");
             }
-            if (Rules.areObeyed(cluster.admin().links())) {
+            if (Rules.areObeyed(cluster.admin())) {
                 terminal.out().println("give " + name + " permissions with ACLs, for example: moldau acl grant " + name
                         + " read write topic orders");
             }

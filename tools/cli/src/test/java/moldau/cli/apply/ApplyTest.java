@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import moldau.base.tls.Authority;
 import moldau.cli.Said;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.Server;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterRequest;
@@ -371,7 +371,8 @@ class ApplyTest {
     @Test
     void theNodesUsersAreNamedOnlyToAdministrators() {
         ok(apply(SHOP + "acls: [{principal: shop, allow: [describe, describe-configs], cluster: kafka-cluster}]"));
-        try (Admin shop = Admin.open(Map.of("bootstrap.servers", saslAddress(), "security.protocol", "SASL_PLAINTEXT",
+        try (ClusterAdmin shop =
+                ClusterAdmin.open(Map.of("bootstrap.servers", saslAddress(), "security.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism", "SCRAM-SHA-512", "sasl.jaas.config", loginOfShop()))) {
             var response = shop.links().askAny(
                     DescribeClusterRequest.DEFAULT.withIncludeOwnAccess(true), DescribeClusterResponse.class);

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import moldau.base.tls.Authority;
 import moldau.cli.Said;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,12 +145,12 @@ class DoctorCommandTest {
 
     @Test
     void aHealthyClusterPassesAndIsNotChanged() {
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", at("GOOD")))) {
+        try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", at("GOOD")))) {
             for (Said said : List.of(doctor(at("GOOD")), trusting("TLS"), withPassword("PASSWORD", "right"))) {
                 assertEquals(Exit.OK, said.exit(), said::toString);
                 assertEquals(7, said.out().lines().filter(line -> line.startsWith("ok ")).count(), said::toString);
             }
-            assertEquals(List.of(), admin.topics());
+            assertEquals(List.of(), admin.topics().list());
             admin.groups().coordinator("group");
         }
         String json = Said.of("", List.of("doctor", "-b", at("GOOD"), "--timeout", "30", "-o", "json")).out();

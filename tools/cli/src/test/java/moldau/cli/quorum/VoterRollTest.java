@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
-import moldau.client.Quorum;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class VoterRollTest {
         for (long each : heardMs) {
             voters.add(ReplicaState.DEFAULT.withReplicaId(voters.size() + 1).withLastFetchTimestamp(each));
         }
-        return VoterRoll.of(new Quorum.Status(
+        return VoterRoll.of(new AdminQuorum.Status(
                 DescribeQuorumResponse.Partition.DEFAULT.withLeaderId(1).withCurrentVoters(voters), List.of()));
     }
 

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.Server;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +49,7 @@ class InheritedSettingsTest {
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.http.listeners", "",
                 TIER, "true", ROOT, root, "log.retention.hours", "-1", "broker.rack", "a",
                 "rsm.config.storage.aws.access.key.id", "id", SECRET, "hidden"));
-                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
             Map<String, String> copied = inherit(InheritedSettings.configured(admin), Map.of());
 
             assertEquals("true", copied.get(TIER));
@@ -58,8 +59,9 @@ class InheritedSettingsTest {
                 assertFalse(copied.containsKey(key), key);
             }
             assertTrue(err.toString(StandardCharsets.UTF_8).contains(SECRET));
-            assertNull(admin.configs(Admin.BROKER, "1", List.of(SECRET)).getFirst().value());
-            assertNull(admin.configs(Admin.BROKER, "1", null).stream().filter(each -> each.name().equals(ROOT))
+            assertNull(admin.configs().of(AdminConfigs.BROKER, "1", List.of(SECRET)).getFirst().value());
+            assertNull(admin.configs().of(AdminConfigs.BROKER, "1", null).stream()
+                    .filter(each -> each.name().equals(ROOT))
                     .findFirst().orElseThrow().value(), "a listing hides it, as Apache Kafka does");
         }
     }
@@ -74,7 +76,7 @@ class InheritedSettingsTest {
         settings.putAll(Map.of("log.dirs", folder.resolve("data").toString(), dir, folder.resolve("audit").toString(),
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.http.listeners", ""));
         try (Server server = Server.startDevelopment(settings);
-                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
             SortedMap<String, String> configured = InheritedSettings.configured(admin);
             Map<String, String> copied = inherit(configured, Map.of());
 

@@ -12,10 +12,10 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.session.ReadAsOptions;
 import moldau.cli.sql.TopicSource.Slice;
 import moldau.cli.terminal.Failure;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.record.RecordDecoder;
 import moldau.server.Server;
 import org.junit.jupiter.api.Tag;
@@ -48,10 +48,10 @@ class SliceReaderTest {
                         "moldau.http.listeners", "", "moldau.durability", "replicated"));
                 var cluster = new ClusterClients(server.bootstrapServers(), Map.of());
                 Producer producer = cluster.producer(Map.of())) {
-            cluster.admin().createTopic(new Admin.NewTopic(LOG.topic(), 1, (short) 1, Map.of()), false);
+            cluster.admin().topics().create(new TopicSpec(LOG.topic(), 1, (short) 1, Map.of()), false);
             for (int i = 0; i < 10; i++) producer.send(Event.of(LOG.topic(), null, new byte[1]));
             producer.flush();
-            cluster.admin().deleteRecords(Map.of(LOG, 4L));
+            cluster.admin().offsets().deleteRecords(Map.of(LOG, 4L)).await().all();
 
             for (long[] each : new long[][] {{10, 6, 4}, {3, 0, 3}}) {
                 try (SliceReader reader = reader(cluster, 0, each[0])) {
@@ -62,7 +62,7 @@ class SliceReaderTest {
             }
             // Short slices are fetched together. One lacks its beginning, and one partition has two.
             var other = new TopicPartition("other", 0);
-            cluster.admin().createTopic(new Admin.NewTopic(other.topic(), 1, (short) 1, Map.of()), false);
+            cluster.admin().topics().create(new TopicSpec(other.topic(), 1, (short) 1, Map.of()), false);
             for (int i = 0; i < 10; i++) producer.send(Event.of(other.topic(), null, new byte[1]));
             producer.flush();
             var slices = List.of(new Slice(other, 1, 3), new Slice(LOG, 0, 10), new Slice(other, 7, 10));

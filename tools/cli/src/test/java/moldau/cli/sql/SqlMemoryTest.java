@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.topic.Deliveries;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,7 +125,7 @@ class SqlMemoryTest {
         try (var cluster = new ClusterClients(server.bootstrapServers(), Map.of());
                 Producer producer = cluster.producer(
                         Map.of("compression.type", "zstd", "batch.size", "500000", "linger.ms", "100"))) {
-            cluster.admin().createTopic(new Admin.NewTopic(topic, 2, (short) 1, Map.of()), false);
+            cluster.admin().topics().create(new TopicSpec(topic, 2, (short) 1, Map.of()), false);
             for (int i = 0; i < count; i++) {
                 byte[] value = values.apply(i).getBytes(StandardCharsets.UTF_8);
                 deliveries.watch(producer.send(Event.of(topic, null, value)));

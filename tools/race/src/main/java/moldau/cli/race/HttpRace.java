@@ -13,9 +13,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 
 /// Writes batches of 100 JSON records to one node, through its REST proxy and by the Kafka protocol. On both sides,
 /// each sender waits for the acknowledgement of one batch before it sends the next.
@@ -57,14 +59,14 @@ final class HttpRace {
         var http = new Figures();
         var kafka = new Figures();
         Map<String, String> settings = Map.of("bootstrap.servers", node.address(false));
-        try (Admin admin = Admin.open(settings); Producer producer = Producer.open(settings)) {
-            admin.createTopic(new Admin.NewTopic(TOPIC, 6, (short) 1, Map.of()), false);
+        try (ClusterAdmin admin = ClusterAdmin.open(settings); Producer producer = Producer.open(settings)) {
+            admin.topics().create(new TopicSpec(TOPIC, 6, (short) 1, Map.of()), false);
             long sent = 0;
             for (int round = -size.warmUps(); round < size.rounds(); round++) {
                 sent += round(this::post, round < 0 ? new Figures() : http);
                 sent += round(() -> produce(producer), round < 0 ? new Figures() : kafka);
             }
-            long stored = admin.offsets(admin.partitions(TOPIC), Admin.LATEST).values().stream()
+            long stored = admin.offsets().at(admin.topics().partitions(TOPIC), AdminOffsets.LATEST).values().stream()
                     .mapToLong(each -> each).sum();
             if (stored != sent) throw new IOException("the topic has " + stored + " of " + sent + " records");
         }

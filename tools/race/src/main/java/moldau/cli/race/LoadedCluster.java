@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
@@ -26,7 +28,7 @@ final class LoadedCluster implements AutoCloseable {
     private final String name;
     /// The nodes that the benchmark has started; null for an external cluster given by `--brokers`.
     private final RacedCluster nodes;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
     private final Thread onSignal = new Thread(this::deleteTopics, "delete the race's topics");
     private boolean isOver;
@@ -34,7 +36,7 @@ final class LoadedCluster implements AutoCloseable {
     private LoadedCluster(String name, String bootstrapServers, RacedCluster nodes) {
         this.name = name;
         this.nodes = nodes;
-        admin = Admin.open(Map.of("bootstrap.servers", bootstrapServers));
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", bootstrapServers));
         if (nodes == null) Runtime.getRuntime().addShutdownHook(onSignal);
     }
 
@@ -46,7 +48,7 @@ final class LoadedCluster implements AutoCloseable {
             throw new IOException(e.getMessage(), e);
         }
         try {
-            int brokers = cluster.admin.describeCluster().brokers().size();
+            int brokers = cluster.admin.nodes().describe().brokers().size();
             if (brokers >= RacedCluster.NODES) return cluster;
             throw new IOException("the loads need three brokers, but " + bootstrapServers + " has " + brokers);
         } catch (IOException | RuntimeException e) {
@@ -72,7 +74,7 @@ final class LoadedCluster implements AutoCloseable {
         return name;
     }
 
-    Admin admin() {
+    ClusterAdmin admin() {
         return admin;
     }
 
@@ -93,7 +95,7 @@ final class LoadedCluster implements AutoCloseable {
         String topic = "moldau-race-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
         var settings = new HashMap<>(Map.of("min.insync.replicas", "2"));
         if (flushes) settings.putAll(isMoldau(topic) ? MOLDAU_FLUSHES : KAFKA_FLUSHES);
-        create(new Admin.NewTopic(topic, partitions, (short) RacedCluster.NODES, settings));
+        create(new TopicSpec(topic, partitions, (short) RacedCluster.NODES, settings));
         awaitLeaders(topic);
         return topic;
     }
@@ -107,7 +109,7 @@ final class LoadedCluster implements AutoCloseable {
     private void awaitLeaders(String topic) throws InterruptedException {
         for (long began = System.nanoTime(); ; Thread.sleep(PROBE_MS)) {
             try {
-                admin.offsets(admin.partitions(topic), Admin.LATEST);
+                admin.offsets().at(admin.topics().partitions(topic), AdminOffsets.LATEST);
                 return;
             } catch (Refused e) {
                 if (!Errors.retriable(e.code()) || System.nanoTime() - began > PATIENCE_NANOS) throw e;
@@ -117,15 +119,15 @@ final class LoadedCluster implements AutoCloseable {
 
     /// Creates a topic unless the cleanup has begun. After Ctrl-C the benchmark keeps running until the JVM exits, and
     /// must not leave a new topic behind.
-    private synchronized void create(Admin.NewTopic topic) throws IOException {
+    private synchronized void create(TopicSpec topic) throws IOException {
         if (isOver) throw new IOException("the benchmark was stopped");
         topics.add(topic.name());
-        admin.createTopic(topic, false);
+        admin.topics().create(topic, false);
     }
 
     private boolean isMoldau(String unusedTopic) {
         try {
-            admin.createTopic(new Admin.NewTopic(unusedTopic, 1, (short) RacedCluster.NODES, MOLDAU_FLUSHES), true);
+            admin.topics().create(new TopicSpec(unusedTopic, 1, (short) RacedCluster.NODES, MOLDAU_FLUSHES), true);
             return true;
         } catch (Refused e) {
             if (e.code() != Errors.INVALID_CONFIG) throw e;
@@ -135,7 +137,7 @@ final class LoadedCluster implements AutoCloseable {
 
     /// A cluster that has dropped a follower does less work and waits for less, so its figures must not count.
     void checkInSync(String topic) throws IOException {
-        MetadataResponse.Topic described = admin.topic(topic);
+        MetadataResponse.Topic described = admin.topics().find(topic);
         if (described == null) throw new IOException("the topic " + topic + " was deleted");
         for (var each : described.partitions()) {
             if (each.isrNodes().size() < RacedCluster.NODES) {
@@ -157,7 +159,7 @@ final class LoadedCluster implements AutoCloseable {
     private void deleteWithinQuota(String topic) throws InterruptedException {
         for (long began = System.nanoTime(); ; Thread.sleep(PROBE_MS)) {
             try {
-                admin.deleteTopic(topic);
+                admin.topics().delete(topic);
                 return;
             } catch (Refused e) {
                 if (e.code() != Errors.THROTTLING_QUOTA_EXCEEDED

@@ -11,12 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.common.serialization.ByteArraySerializer;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.KafkaConsumer;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.wire.mirror.MirrorDefinition;
@@ -53,14 +57,14 @@ final class MirrorRace {
     }
 
     List<RaceLine> run(PeerJars peers) throws IOException, InterruptedException {
-        try (Admin from = admin(source); Admin to = admin(target)) {
+        try (ClusterAdmin from = admin(source); ClusterAdmin to = admin(target)) {
             for (String each : List.of("by-mirror", "by-maker")) {
-                from.createTopic(new Admin.NewTopic(each, PARTITIONS, (short) 1, Map.of()), false);
+                from.topics().create(new TopicSpec(each, PARTITIONS, (short) 1, Map.of()), false);
             }
-            to.alterConfigs(Admin.BROKER, "", List.of(set(MirrorDefinition.SOURCE, source.address(false)),
+            to.configs().alter(AdminConfigs.BROKER, "", List.of(set(MirrorDefinition.SOURCE, source.address(false)),
                     set(MirrorDefinition.TOPICS, "by-mirror"), set(MirrorDefinition.STATE, "1 running")));
             Figures ours = measure("by-mirror", to, List.of(target.meter()));
-            to.alterConfigs(Admin.BROKER, "", List.of(set(MirrorDefinition.STATE, "2 paused")));
+            to.configs().alter(AdminConfigs.BROKER, "", List.of(set(MirrorDefinition.STATE, "2 paused")));
             Process maker = startMaker(peers);
             try {
                 Figures theirs = measure("by-maker", to, List.of(target.meter(), new ProcessMeter(maker.pid())));
@@ -74,12 +78,12 @@ final class MirrorRace {
         }
     }
 
-    private static Admin admin(RacedNode node) {
-        return Admin.open(Map.of("bootstrap.servers", node.address(false)));
+    private static ClusterAdmin admin(RacedNode node) {
+        return ClusterAdmin.open(Map.of("bootstrap.servers", node.address(false)));
     }
 
-    private static Admin.ConfigOp set(String field, String text) {
-        return new Admin.ConfigOp(MirrorDefinition.key("race", field), Admin.ConfigOp.SET, text);
+    private static ConfigOp set(String field, String text) {
+        return new ConfigOp(MirrorDefinition.key("race", field), ConfigOp.SET, text);
     }
 
     private Process startMaker(PeerJars peers) throws IOException {
@@ -104,7 +108,7 @@ final class MirrorRace {
                 settings.toString()));
     }
 
-    private Figures measure(String topic, Admin to, List<ProcessMeter> meters)
+    private Figures measure(String topic, ClusterAdmin to, List<ProcessMeter> meters)
             throws IOException, InterruptedException {
         int count = (int) (ROUND_RECORDS * size.scale());
         long bytes = (long) count * RECORD_BYTES;
@@ -132,10 +136,11 @@ final class MirrorRace {
         }
     }
 
-    private static void awaitCopied(Admin to, String topic, long count) throws IOException, InterruptedException {
+    private static void awaitCopied(ClusterAdmin to, String topic, long count) throws IOException,
+            InterruptedException {
         for (long began = System.nanoTime(); System.nanoTime() - began < PATIENCE_NANOS; Thread.sleep(200)) {
-            if (to.topic(topic) == null) continue;
-            Collection<Long> ends = to.offsets(to.partitions(topic), Admin.LATEST).values();
+            if (to.topics().find(topic) == null) continue;
+            Collection<Long> ends = to.offsets().at(to.topics().partitions(topic), AdminOffsets.LATEST).values();
             if (ends.stream().mapToLong(each -> each).sum() >= count) return;
         }
         throw new IOException("the topic " + topic + " was not copied in time");

@@ -13,9 +13,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.wire.message.MetadataResponse;
 
 /// Three nodes of Moldau or of Apache Kafka, each broker and controller, with default settings. Their ids are 1 to 3.
@@ -76,8 +78,8 @@ final class RacedCluster implements AutoCloseable {
             software.format(folder, name(each), settings(each));
         }
         for (Node each : nodes) processes.add(launch(each));
-        try (Admin admin = admin()) {
-            await("start", () -> admin.describeCluster().brokers().size() == NODES);
+        try (ClusterAdmin admin = admin()) {
+            await("start", () -> admin.nodes().describe().brokers().size() == NODES);
         }
     }
 
@@ -105,14 +107,14 @@ final class RacedCluster implements AutoCloseable {
     private void startAgain(Node node) throws IOException, InterruptedException {
         processes.set(node.id - 1, launch(node));
         // Query the restarted node itself, because the others may not have noticed yet that it was down.
-        try (Admin admin = admin(node.at(node.port))) {
-            await("take node " + node.id + " back", () -> admin.describeCluster().brokers().size() == NODES);
+        try (ClusterAdmin admin = admin(node.at(node.port))) {
+            await("take node " + node.id + " back", () -> admin.nodes().describe().brokers().size() == NODES);
         }
         awaitInSync();
     }
 
     private void electPreferred() throws IOException, InterruptedException {
-        try (Admin admin = admin()) {
+        try (ClusterAdmin admin = admin()) {
             await("elect the preferred leaders", () -> {
                 admin.replicas().elect(null, false);
                 return partitions(admin).allMatch(each -> each.leaderId() == each.replicaNodes().getFirst());
@@ -120,8 +122,8 @@ final class RacedCluster implements AutoCloseable {
         }
     }
 
-    private static Stream<MetadataResponse.Partition> partitions(Admin admin) {
-        return admin.topics().stream().flatMap(topic -> topic.partitions().stream());
+    private static Stream<MetadataResponse.Partition> partitions(ClusterAdmin admin) {
+        return admin.topics().list().stream().flatMap(topic -> topic.partitions().stream());
     }
 
     private void writeSettings(Node node, String forBrokers) throws IOException {
@@ -156,34 +158,35 @@ final class RacedCluster implements AutoCloseable {
         return listed(each -> each.at(each.port));
     }
 
-    private Admin admin() {
+    private ClusterAdmin admin() {
         return admin(bootstrapServers());
     }
 
-    private Admin admin(String bootstrapServers) {
+    private ClusterAdmin admin(String bootstrapServers) {
         var settings = new HashMap<>(clientSettings);
         settings.put("bootstrap.servers", bootstrapServers);
-        return Admin.open(settings);
+        return ClusterAdmin.open(settings);
     }
 
     /// Creates a topic with a replica on each node, of which two must be in sync.
     void createTopic(String name, int partitions) throws IOException, InterruptedException {
-        try (Admin admin = admin()) {
-            admin.createTopic(new Admin.NewTopic(name, partitions, (short) NODES, Map.of("min.insync.replicas", "2")),
+        try (ClusterAdmin admin = admin()) {
+            admin.topics().create(new TopicSpec(name, partitions, (short) NODES, Map.of("min.insync.replicas", "2")),
                     false);
-            await("create a topic", () -> admin.offsets(admin.partitions(name), Admin.LATEST).size() == partitions);
+            await("create a topic", () -> admin.offsets().at(admin.topics().partitions(name), AdminOffsets.LATEST)
+                    .size() == partitions);
         }
     }
 
     int activeController() {
-        try (Admin admin = admin()) {
+        try (ClusterAdmin admin = admin()) {
             return admin.quorum().describe().partition().leaderId();
         }
     }
 
     /// Waits until every replica is in sync, so that the next fault hits a healthy cluster.
     void awaitInSync() throws IOException, InterruptedException {
-        try (Admin admin = admin()) {
+        try (ClusterAdmin admin = admin()) {
             await("bring all replicas in sync",
                     () -> partitions(admin).allMatch(each -> each.isrNodes().size() == NODES));
         }

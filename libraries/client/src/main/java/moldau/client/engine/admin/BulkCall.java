@@ -2,6 +2,7 @@ package moldau.client.engine.admin;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,13 +15,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import java.util.function.UnaryOperator;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
 
 /// A call about many keys, such as topics or groups, whose round trips do not grow with their number. Each key has a
 /// result or an error of its own. Nothing is sent until the call is run: a tool runs it by [#await], and Kafka's admin
@@ -47,21 +45,34 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
     /// Creates a call whose request any broker can answer.
     ///
     /// @param request blocks for the response, and returns its rows
-    public static <K, R> BulkCall<K, R> toAnyBroker(
+    static <K, R> BulkCall<K, R> toAnyBroker(
             Links links, Collection<K> keys, Function<List<K>, List<R>> request, Function<R, K> keyOf) {
         return of(links, keys, some -> byKey(some, CompletableFuture.completedFuture(request.apply(some)), keyOf));
     }
 
-    /// Creates a call that sends the same request to all of these brokers at once.
-    public static <A extends Response> BulkCall<Integer, A> toBrokers(
-            Links links, Collection<Integer> brokers, Request request, Class<A> type) {
-        Round<Integer, A> round =
-                one -> Map.of(one.getFirst(), links.ask(links.broker(one.getFirst()), request).thenApply(type::cast));
-        return of(links, brokers, round).splitBy(broker -> broker);
+    /// As [#toAnyBroker], for a response whose rows name no key, and are in the order of the request.
+    static <K, R> BulkCall<K, R> inOrder(Links links, Collection<K> keys, Function<List<K>, List<R>> request) {
+        return of(links, keys, some -> {
+            List<R> rows = request.apply(some);
+            var found = new HashMap<K, R>();
+            for (int i = 0; i < Math.min(some.size(), rows.size()); i++) found.put(some.get(i), rows.get(i));
+            return byKey(some, CompletableFuture.completedFuture(found));
+        });
+    }
+
+    /// Creates a call in which each key gets the whole response of any broker.
+    static <K, V> BulkCall<K, V> together(Links links, Collection<K> keys, Function<List<K>, AdminRequest<V>> request) {
+        return inOrder(links, keys, some -> Collections.nCopies(some.size(), request.apply(some).await()));
+    }
+
+    /// Creates a call with a request for each key.
+    static <K, V> BulkCall<K, V> separately(Links links, Collection<K> keys, Function<K, CompletableFuture<V>> send) {
+        return BulkCall.<K, V>of(links, keys, one -> Map.of(one.getFirst(), send.apply(one.getFirst())))
+                .splitBy(key -> key);
     }
 
     /// Gives each key its row of a response.
-    public static <K, R> Map<K, CompletableFuture<R>> byKey(
+    static <K, R> Map<K, CompletableFuture<R>> byKey(
             List<K> keys, CompletableFuture<List<R>> rows, Function<R, K> keyOf) {
         return byKey(keys, rows.thenApply(all -> {
             var found = new HashMap<K, R>();
@@ -72,13 +83,14 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
 
     static <K, R> Map<K, CompletableFuture<R>> byKey(List<K> keys, CompletableFuture<Map<K, R>> rows) {
         var futures = new LinkedHashMap<K, CompletableFuture<R>>();
-        for (K key : keys) {
-            futures.put(key, rows.thenApply(found -> {
-                if (found.containsKey(key)) return found.get(key);
-                throw new Refused(Errors.UNKNOWN_SERVER_ERROR, "", "The response does not mention " + key + ".");
-            }));
-        }
+        for (K key : keys) futures.put(key, rows.thenApply(found -> rowOf(key, found)));
         return futures;
+    }
+
+    /// @throws Refused if the response lacks the key
+    public static <K, R> R rowOf(K key, Map<K, R> rows) {
+        if (rows.containsKey(key)) return rows.get(key);
+        throw new Refused(Errors.UNKNOWN_SERVER_ERROR, "", "The response does not mention " + key + ".");
     }
 
     public List<K> keys() {
@@ -107,15 +119,25 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
 
     /// Asks again about the keys that the controller has put off, because of a quota or the size of their request.
     public BulkCall<K, V> retriedWhileThrottled() {
-        return mapFailures(why ->
+        return mapFailures((_, why) ->
                 why instanceof Refused it && it.code() == Errors.THROTTLING_QUOTA_EXCEEDED ? new NotReady(it) : why);
     }
 
-    BulkCall<K, V> mapFailures(UnaryOperator<Throwable> conversion) {
+    /// Asks again about the keys whose broker was silent. It is only for a request that may be carried out twice.
+    BulkCall<K, V> retriedWhileUnreachable() {
+        return mapFailures((_, why) -> why instanceof Unreachable it ? new NotReady(it) : why);
+    }
+
+    /// Names each key in its error as the caller's user knows it.
+    public BulkCall<K, V> naming(Function<K, String> subjectOf) {
+        return mapFailures((key, why) -> why instanceof Refused it ? it.about(subjectOf.apply(key)) : why);
+    }
+
+    BulkCall<K, V> mapFailures(BiFunction<K, Throwable, Throwable> conversion) {
         return new BulkCall<>(links, parts, keys -> {
             var results = new LinkedHashMap<>(round.send(keys));
-            results.replaceAll((_, result) -> result.exceptionallyCompose(
-                    why -> CompletableFuture.failedFuture(conversion.apply(unwrapped(why)))));
+            results.replaceAll((key, result) -> result.exceptionallyCompose(
+                    why -> CompletableFuture.failedFuture(conversion.apply(key, unwrapped(why)))));
             return results;
         });
     }
@@ -172,7 +194,7 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
                     due.remove(each.getKey());
                     deadlineMs = links.nowMs() + links.timeoutMs();
                 } catch (NotReady notYet) {
-                    results.fail(each.getKey(), notYet.why());
+                    results.putOff(each.getKey(), notYet.why());
                 } catch (Refused | Unreachable failure) {
                     results.fail(each.getKey(), unlessInterruption(failure));
                     due.remove(each.getKey());

@@ -1,6 +1,8 @@
 package moldau.client.engine.admin;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,17 +28,17 @@ final class CoordinatorRound<V> implements BulkCall.Round<String, V> {
     static final byte GROUP = 0;
     static final byte TRANSACTION = 1;
     /// Bounds the size of a response. Further requests follow without waiting for it.
-    private static final int KEYS_PER_REQUEST_MAX = 500;
+    static final int KEYS_PER_REQUEST_MAX = 500;
 
     /// A coordinator, with the keys that it is asked about.
     record Addressee(Links links, Node node, byte keyType, List<String> keys) {
         <A extends Response> CompletableFuture<A> ask(Request request, Class<A> type) {
-            return ask(request, Short.MAX_VALUE, type);
+            return ask(AdminRequest.of(links, request, type));
         }
 
-        <A extends Response> CompletableFuture<A> ask(Request request, short versionMax, Class<A> type) {
-            var role = BrokerRole.coordinator(new Endpoint(node.host(), node.port()), keyType, keys.getFirst());
-            return links.ask(role, request, versionMax).thenApply(type::cast);
+        <A> CompletableFuture<A> ask(AdminRequest<A> request) {
+            var at = new Endpoint(node.host(), node.port());
+            return request.sendTo(BrokerRole.coordinator(at, keyType, keys.getFirst()));
         }
 
         /// Gives each key its row of a response.
@@ -66,12 +68,22 @@ final class CoordinatorRound<V> implements BulkCall.Round<String, V> {
         this.requests = requests;
     }
 
+    /// Creates a call to the coordinators of these groups.
+    static <V> BulkCall<String, V> toGroups(Links links, Collection<String> groups,
+            Function<Addressee, Map<String, CompletableFuture<V>>> requests) {
+        return BulkCall.of(links, groups, new CoordinatorRound<>(links, GROUP, requests));
+    }
+
+    /// Sends a request to the coordinator of one group, and blocks.
+    static <V> V toGroup(Links links, String group, AdminRequest<V> request) {
+        return CoordinatorRound.<V>toGroups(links, Collections.singleton(group),
+                to -> to.forEachKey(_ -> to.ask(request))).await().get(group);
+    }
+
     @Override
     public Map<String, CompletableFuture<V>> send(List<String> keys) {
-        var request = FindCoordinatorRequest.DEFAULT.withKeyType(keyType)
-                .withCoordinatorKeys(keys.stream().filter(Objects::nonNull).toList());
         var found = new HashMap<String, FindCoordinatorResponse.Coordinator>();
-        for (var each : links.askAny(request, FindCoordinatorResponse.class).coordinators()) {
+        for (var each : findRequest(links, keyType, keys.stream().filter(Objects::nonNull).toList()).await()) {
             found.put(each.key(), each);
         }
         var results = new LinkedHashMap<String, CompletableFuture<V>>();
@@ -91,6 +103,12 @@ final class CoordinatorRound<V> implements BulkCall.Round<String, V> {
             }
         });
         return results;
+    }
+
+    static AdminRequest<List<FindCoordinatorResponse.Coordinator>> findRequest(
+            Links links, byte keyType, List<String> keys) {
+        var request = FindCoordinatorRequest.DEFAULT.withKeyType(keyType).withCoordinatorKeys(keys);
+        return AdminRequest.of(links, request, FindCoordinatorResponse.class).map(it -> it.coordinators());
     }
 
     private Node coordinator(String key, FindCoordinatorResponse.Coordinator found) {

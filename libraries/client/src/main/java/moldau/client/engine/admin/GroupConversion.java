@@ -1,21 +1,21 @@
 package moldau.client.engine.admin;
 
-import static moldau.client.GroupDescription.UNKNOWN;
+import static moldau.client.engine.admin.GroupDescription.UNKNOWN;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import moldau.base.fault.Malformed;
-import moldau.client.GroupDescription;
-import moldau.client.GroupDescription.Member;
-import moldau.client.GroupDescription.Speaks;
-import moldau.client.GroupDescription.Type;
-import moldau.client.Groups.Participant;
-import moldau.client.Groups.Participants;
-import moldau.client.StreamsGroups.Running;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.GroupDescription.Member;
+import moldau.client.engine.admin.GroupDescription.Speaks;
+import moldau.client.engine.admin.GroupDescription.Type;
+import moldau.client.engine.admin.Participants.Participant;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
 import moldau.wire.message.DescribeGroupsResponse;
+import moldau.wire.message.ShareGroupDescribeResponse;
 
 /// Converts the descriptions of groups in coordinators' responses.
 public final class GroupConversion {
@@ -57,7 +57,7 @@ public final class GroupConversion {
     }
 
     /// Its threads are consumers of what their active tasks read.
-    public static GroupDescription of(Running running) {
+    public static GroupDescription of(RunningStreamsGroup running) {
         var group = running.group();
         var members = new ArrayList<Member>();
         for (var each : group.members()) {
@@ -106,5 +106,14 @@ public final class GroupConversion {
             for (int each : topic.partitions()) all.add(new TopicPartition(topic.topicName(), each));
         }
         return List.copyOf(all);
+    }
+
+    /// Returns the partitions that a member of a share group fetches from.
+    public static SortedSet<TopicPartition> assigned(ShareGroupDescribeResponse.Member member) {
+        var all = new TreeSet<TopicPartition>();
+        for (var topic : member.assignment().topicPartitions()) {
+            for (int each : topic.partitions()) all.add(new TopicPartition(topic.topicName(), each));
+        }
+        return all;
     }
 }

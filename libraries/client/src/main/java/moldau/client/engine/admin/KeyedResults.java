@@ -5,21 +5,27 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.client.Refused;
+import moldau.client.Unreachable;
 
 /// The result or the error of each key of a [BulkCall], in the order of its keys.
 public final class KeyedResults<K, V> {
-    private record Result<V>(V value, RuntimeException failure) {}
+    /// @param isPutOff whether the key would have been asked about again, had there been another round
+    private record Result<V>(V value, RuntimeException failure, boolean isPutOff) {}
 
     private final Map<K, Result<V>> results = new LinkedHashMap<>();
 
     KeyedResults() {}
 
     void succeed(K key, V value) {
-        results.put(key, new Result<>(value, null));
+        results.put(key, new Result<>(value, null, false));
     }
 
     void fail(K key, RuntimeException failure) {
-        results.put(key, new Result<>(null, failure));
+        results.put(key, new Result<>(null, failure, false));
+    }
+
+    void putOff(K key, RuntimeException failure) {
+        results.put(key, new Result<>(null, failure, true));
     }
 
     /// Returns a key's result, or throws what a call for that key alone would have thrown.
@@ -37,14 +43,19 @@ public final class KeyedResults<K, V> {
 
     /// As [#all], but leaves out the keys that have this error.
     public Map<K, V> allExcept(short error) {
-        return without(failure -> failure instanceof Refused it && it.code() == error);
+        return without(result -> result.failure instanceof Refused it && it.code() == error);
     }
 
     /// Leaves out the keys that the cluster has refused.
     ///
     /// @throws Unreachable if a key has no response
     public Map<K, V> accepted() {
-        return without(failure -> failure instanceof Refused);
+        return without(result -> result.failure instanceof Refused);
+    }
+
+    /// Leaves out the keys whose broker was silent or not ready, and throws the first error of the others.
+    public Map<K, V> ready() {
+        return without(result -> result.isPutOff || result.failure instanceof Unreachable);
     }
 
     /// Leaves out all keys that have failed.
@@ -61,10 +72,10 @@ public final class KeyedResults<K, V> {
         return failures;
     }
 
-    private Map<K, V> without(Predicate<RuntimeException> isLeftOut) {
+    private Map<K, V> without(Predicate<Result<V>> isLeftOut) {
         var found = new LinkedHashMap<K, V>();
         results.forEach((key, result) -> {
-            if (result.failure == null || !isLeftOut.test(result.failure)) found.put(key, get(key));
+            if (result.failure == null || !isLeftOut.test(result)) found.put(key, get(key));
         });
         return found;
     }
@@ -74,7 +85,7 @@ public final class KeyedResults<K, V> {
         var converted = new KeyedResults<K, W>();
         results.forEach((key, result) -> {
             if (result.failure == null) converted.succeed(key, conversion.apply(result.value));
-            else converted.fail(key, result.failure);
+            else converted.results.put(key, new Result<>(null, result.failure, result.isPutOff));
         });
         return converted;
     }

@@ -18,9 +18,20 @@ public final class NotReady extends RuntimeException {
     }
 
     /// As [Refused#check], for a request that is repeated after any retriable error.
-    public static void check(short error, String subject, String message) {
+    static void check(short error, String subject, String message) {
         if (error == Errors.NONE) return;
         var why = new Refused(error, subject, message);
         throw Errors.retriable(error) ? new NotReady(why) : why;
+    }
+
+    /// As [Refused#check], for a request that is repeated only if its coordinator has moved, or has only just begun.
+    static void checkCoordinator(short error, String subject, String message) {
+        if (isCoordinatorMoving(error)) throw new NotReady(new Refused(error, subject, message));
+        Refused.check(error, subject, message);
+    }
+
+    static boolean isCoordinatorMoving(short error) {
+        return error == Errors.COORDINATOR_LOAD_IN_PROGRESS || error == Errors.COORDINATOR_NOT_AVAILABLE
+                || error == Errors.NOT_COORDINATOR;
     }
 }

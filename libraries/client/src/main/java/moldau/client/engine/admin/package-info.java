@@ -1,6 +1,10 @@
-/// Administrative calls about many topics, groups or brokers at once, for the admin clients and the tools. Start with
-/// [moldau.client.engine.admin.BulkCall].
+/// The one place that builds administrative requests. Kafka's admin API, the commands, the services and Streams all
+/// call it. Start with [moldau.client.engine.admin.ClusterAdmin].
 ///
-/// The classes of `moldau.client` call this package, and it never calls them. It only takes, returns and throws their
-/// records and exceptions, which programs know under those names.
+/// Each request has one method that builds it. Its result says how it is sent:
+///
+/// - A [moldau.client.engine.admin.BulkCall] is about many keys. It finds the brokers, splits and retries.
+/// - An [moldau.client.engine.admin.AdminRequest] is one request, whose caller chooses the broker.
+/// - Every other method is derived from those, and blocks. It throws `Refused` with the broker's message, or
+///   `Unreachable`.
 package moldau.client.engine.admin;

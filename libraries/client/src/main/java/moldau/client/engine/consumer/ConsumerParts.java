@@ -2,10 +2,10 @@ package moldau.client.engine.consumer;
 
 import java.util.ArrayList;
 import java.util.List;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.group.LastMembership;
@@ -32,6 +32,6 @@ public record ConsumerParts(RecordFetcher fetching, PartitionHandover handover, 
     private static void begin(RecordFetcher fetching, List<TopicPartition> added) {
         var all = new ArrayList<>(fetching.assignment());
         all.addAll(added);
-        for (ReadPosition each : fetching.assign(all)) each.begin(Admin.EARLIEST);
+        for (ReadPosition each : fetching.assign(all)) each.begin(AdminOffsets.EARLIEST);
     }
 }

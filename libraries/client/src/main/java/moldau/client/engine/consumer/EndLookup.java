@@ -8,9 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.net.Leaders;
 import moldau.wire.Errors;
 import moldau.wire.message.ListOffsetsRequest;
@@ -52,7 +52,8 @@ final class EndLookup {
     private void sendListOffsets(int broker, List<ReadPosition> readings) {
         List<TopicPartition> partitions = readings.stream().map(each -> each.partition).toList();
         var topics = partitions.stream().map(each -> new ListOffsetsRequest.Topic(each.topic(), List.of(
-                new ListOffsetsRequest.Partition(each.partition(), ReadPosition.NO_EPOCH, Admin.LATEST)))).toList();
+                new ListOffsetsRequest.Partition(each.partition(), ReadPosition.NO_EPOCH, AdminOffsets.LATEST))))
+                .toList();
         var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withIsolationLevel(fetcher.isolation())
                 .withTopics(topics).withTimeoutMs((int) context.links().timeoutMs());
         context.links().ask(context.leaders().leaderRole(broker, partitions), request, Short.MAX_VALUE).whenComplete(

@@ -19,7 +19,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import moldau.base.Checks;
 import moldau.base.settings.Settings;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -33,6 +32,7 @@ import moldau.client.consumer.OffsetOutOfRangeException;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.consumer.StartLookup.LookUp;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.ClientEvent;
@@ -221,8 +221,8 @@ public final class RecordFetcher {
     /// @return false if `auto.offset.reset` is none
     boolean beginByPolicy(ReadPosition reading) {
         switch (reset) {
-            case "earliest" -> reading.begin(Admin.EARLIEST);
-            case "latest" -> reading.begin(Admin.LATEST);
+            case "earliest" -> reading.begin(AdminOffsets.EARLIEST);
+            case "latest" -> reading.begin(AdminOffsets.LATEST);
             case "none" -> {
                 return false;
             }
@@ -475,7 +475,7 @@ public final class RecordFetcher {
         LOG.warn("Topic {} was deleted and created again, so offset {} of {} no longer counts",
                 reading.partition.topic(), reading.position(), reading.partition);
         reading.leaveTopic();
-        if (!reset.equals("none")) reading.begin(Admin.EARLIEST);
+        if (!reset.equals("none")) reading.begin(AdminOffsets.EARLIEST);
         else if (hasGroup) reading.resume();
     }
 

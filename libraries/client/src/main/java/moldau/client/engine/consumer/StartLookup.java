@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.net.ClientEvent;
 import moldau.wire.Errors;
 import moldau.wire.message.ListOffsetsRequest;
@@ -44,8 +44,8 @@ final class StartLookup {
     }
 
     private void logReset(ReadPosition reading, long offset) {
-        String target = "offset " + offset + (reading.beginAt == Admin.EARLIEST ? ", the earliest"
-                : reading.beginAt == Admin.LATEST ? ", the latest"
+        String target = "offset " + offset + (reading.beginAt == AdminOffsets.EARLIEST ? ", the earliest"
+                : reading.beginAt == AdminOffsets.LATEST ? ", the latest"
                 : ", the first since " + Instant.ofEpochMilli(reading.beginAt));
         long lost = reading.outOfRange;
         if (lost == ReadPosition.NOWHERE) {
@@ -78,7 +78,7 @@ final class StartLookup {
                 fetcher.recovered(each);
                 // If no record is at or after the timestamp, the consumer starts at the end of the log.
                 if (row.offset() < 0) {
-                    each.beginAt = Admin.LATEST;
+                    each.beginAt = AdminOffsets.LATEST;
                     continue;
                 }
                 logReset(each, row.offset());

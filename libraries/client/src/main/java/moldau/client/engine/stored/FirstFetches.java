@@ -8,14 +8,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.TopicRows;
 import moldau.client.net.Links;
-import moldau.client.net.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
@@ -34,7 +32,7 @@ public final class FirstFetches {
     /// The last version of Fetch that names a topic by its name.
     private static final short BY_NAME = 12;
 
-    private final Admin cluster;
+    private final ClusterAdmin cluster;
     private final Map<TopicPartition, Long> starts;
     private final int keptBytes;
     private final Map<TopicPartition, Integer> leaders = new HashMap<>();
@@ -42,17 +40,17 @@ public final class FirstFetches {
     private final Map<TopicPartition, FetchResponse.Partition> fetched = new HashMap<>();
 
     /// @param starts the offset from which each partition will be read
-    public FirstFetches(Admin cluster, Map<TopicPartition, Long> starts) {
+    public FirstFetches(ClusterAdmin cluster, Map<TopicPartition, Long> starts) {
         this(cluster, starts, USUAL_KEPT_BYTES);
     }
 
     /// @param keptBytes for the responses of all leaders together, which are kept until their partitions are read
-    public FirstFetches(Admin cluster, Map<TopicPartition, Long> starts, int keptBytes) {
+    public FirstFetches(ClusterAdmin cluster, Map<TopicPartition, Long> starts, int keptBytes) {
         this.cluster = cluster;
         this.starts = starts;
         this.keptBytes = keptBytes;
         List<String> topics = starts.keySet().stream().map(TopicPartition::topic).toList();
-        new BulkTopics(cluster.links()).metadata(topics).await().successes().forEach((name, topic) -> {
+        cluster.topics().metadata(topics).await().successes().forEach((name, topic) -> {
             for (MetadataResponse.Partition each : topic.partitions()) {
                 var partition = new TopicPartition(name, each.partitionIndex());
                 if (each.leaderId() < 0 || !starts.containsKey(partition)) continue;

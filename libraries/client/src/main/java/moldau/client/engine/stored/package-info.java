@@ -1,2 +1,2 @@
-/// Reads the stored batches of many partitions without a consumer, in few round trips.
+/// Reads stored batches without a consumer, or those of many partitions in few round trips.
 package moldau.client.engine.stored;

@@ -17,11 +17,14 @@ import java.util.stream.IntStream;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
-import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serdes;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.CloseOptions;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
@@ -52,7 +55,7 @@ class ArchivedAgeTest {
     private final List<Long> starts = new CopyOnWriteArrayList<>();
     private Node node;
     private String address;
-    private Admin admin;
+    private ClusterAdmin admin;
 
     /// Leaves a snapshot that is two hours old and lacks the last record of its changelog.
     @BeforeEach
@@ -63,8 +66,8 @@ class ArchivedAgeTest {
         node = Node.start(world, ((NodeSettings.Read.Good) settings).node(), "");
         address = node.listeners().stream().filter(each -> !each.controller()).findFirst().orElseThrow().bound()
                 .toString();
-        admin = Admin.open(Map.of("bootstrap.servers", address));
-        admin.createTopic(new Admin.NewTopic("in", 1, (short) 1, Map.of()), false);
+        admin = ClusterAdmin.open(Map.of("bootstrap.servers", address));
+        admin.topics().create(new TopicSpec("in", 1, (short) 1, Map.of()), false);
         write("in", ROWS);
         var archive = new SnapshotArchive(Files.createDirectory(home.resolve("shared")).resolve("app"), -1);
         try (KafkaStreams first = instance("first")) {
@@ -124,8 +127,9 @@ class ArchivedAgeTest {
             second.pause();
             second.start();
             until(() -> !starts.isEmpty());
-            admin.alterConfigs(Admin.TOPIC, CHANGELOG, List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
-            until(() -> admin.configs(Admin.TOPIC, CHANGELOG, List.of(key)).getFirst().value().equals(value));
+            admin.configs().alter(AdminConfigs.TOPIC, CHANGELOG, List.of(new ConfigOp(key, ConfigOp.SET, value)));
+            until(() -> admin.configs().of(AdminConfigs.TOPIC, CHANGELOG, List.of(key)).getFirst().value()
+                    .equals(value));
             second.resume();
             until(() -> second.state() == KafkaStreams.State.RUNNING);
         }

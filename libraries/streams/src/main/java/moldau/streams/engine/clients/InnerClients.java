@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.World;
 import moldau.base.settings.Settings;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Assignor;
 import moldau.client.Consumer;
 import moldau.client.Producer;
@@ -85,17 +85,17 @@ public final class InnerClients {
         return thread + "-producer";
     }
 
-    public Admin admin(String instance) {
+    public ClusterAdmin admin(String instance) {
         Map<String, String> texts = new Given(config.getAdminConfigs(adminId(instance))).texts();
         Settings parsed = Settings.parse(AdminSettings.TABLE, texts).orThrow();
-        return new Admin(Links.of(world, parsed, parsed.get(AdminSettings.DEFAULT_API_TIMEOUT_MS)));
+        return new ClusterAdmin(Links.of(world, parsed, parsed.get(AdminSettings.DEFAULT_API_TIMEOUT_MS)));
     }
 
     /// Creates an admin client with short timeouts, for a best-effort request after the instance has shut down.
-    public static Admin briefAdmin(StreamsConfig config, String instance) {
+    public static ClusterAdmin briefAdmin(StreamsConfig config, String instance) {
         Map<String, String> texts = new Given(config.getAdminConfigs(adminId(instance))).texts();
         texts.putAll(Map.of("default.api.timeout.ms", BRIEF_MS, "request.timeout.ms", BRIEF_MS));
-        return Admin.open(texts);
+        return ClusterAdmin.open(texts);
     }
 
     /// Creates a thread's main consumer, which joins the application's group.

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import moldau.base.fault.Malformed;
-import moldau.client.Groups;
-import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.Participants;
+import moldau.client.engine.admin.RunningStreamsGroup;
 import moldau.streams.processor.TaskId;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 
@@ -34,9 +34,9 @@ public record GroupInstances(List<Process> processes) {
             Announcement announcement) {}
 
     /// @throws Malformed if a member is not a Streams thread, or uses an unsupported subscription version
-    public static GroupInstances of(List<Groups.Participant> threads) {
-        Map<UUID, List<Groups.Participant>> byProcess = new LinkedHashMap<>();
-        for (Groups.Participant each : threads) {
+    public static GroupInstances of(List<Participants.Participant> threads) {
+        Map<UUID, List<Participants.Participant>> byProcess = new LinkedHashMap<>();
+        for (Participants.Participant each : threads) {
             byProcess.computeIfAbsent(ThreadSubscription.read(each.said().userData()).processId(),
                     _ -> new ArrayList<>())
                     .add(each);
@@ -46,11 +46,11 @@ public record GroupInstances(List<Process> processes) {
         return new GroupInstances(List.copyOf(processes));
     }
 
-    private static Process process(UUID id, List<Groups.Participant> threads) {
+    private static Process process(UUID id, List<Participants.Participant> threads) {
         Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
         Set<TaskId> standby = new TreeSet<>();
         Set<TaskId> coming = new TreeSet<>();
-        for (Groups.Participant each : threads) {
+        for (Participants.Participant each : threads) {
             if (each.given().userData() == null) continue;
             ThreadAssignment assignment = ThreadAssignment.read(each.given().userData());
             standby.addAll(assignment.standby().keySet());
@@ -71,7 +71,7 @@ public record GroupInstances(List<Process> processes) {
     /// Decodes the description of a streams group (KIP-1071).
     ///
     /// @throws Malformed if its members do not name their processes and tasks as Streams does
-    public static GroupInstances of(StreamsGroups.Running group) {
+    public static GroupInstances of(RunningStreamsGroup group) {
         Map<String, List<StreamsGroupDescribeResponse.Member>> byProcess = new LinkedHashMap<>();
         for (var each : group.group().members()) {
             byProcess.computeIfAbsent(each.processId(), _ -> new ArrayList<>()).add(each);
@@ -83,7 +83,7 @@ public record GroupInstances(List<Process> processes) {
         }
     }
 
-    private static Process process(StreamsGroups.Running group, List<StreamsGroupDescribeResponse.Member> threads) {
+    private static Process process(RunningStreamsGroup group, List<StreamsGroupDescribeResponse.Member> threads) {
         Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
         Set<TaskId> standby = new TreeSet<>();
         Set<TaskId> coming = new TreeSet<>();

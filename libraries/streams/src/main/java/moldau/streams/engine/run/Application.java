@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import moldau.base.World;
 import moldau.base.os.LibraryWorld;
 import moldau.base.settings.Settings;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.InnerClients;
@@ -47,7 +48,7 @@ final class Application implements AutoCloseable {
     private final InnerClients clients;
     private final LibraryWorld world;
     private final HelperThreads helpers;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final InternalTopicSetup topics;
     private final Hosts hosts;
     private final OwnTasks ownTasks;
@@ -149,7 +150,7 @@ final class Application implements AutoCloseable {
         return helpers.failure() != null ? helpers.failure() : world.failure();
     }
 
-    Admin admin() {
+    ClusterAdmin admin() {
         return admin;
     }
 
@@ -268,9 +269,9 @@ final class Application implements AutoCloseable {
     }
 
     /// How far the group has read these inputs.
-    Map<TopicPartition, Groups.Committed> committed(Collection<TopicPartition> inputs) {
+    Map<TopicPartition, Committed> committed(Collection<TopicPartition> inputs) {
         return config.exactlyOnce()
-                ? admin.groups().committedStable(id, inputs) : admin.groups().committed(id);
+                ? admin.groupOffsets().committedStable(id, inputs) : admin.groupOffsets().committed(id);
     }
 
     AssignmentRules rules() {
@@ -290,7 +291,7 @@ final class Application implements AutoCloseable {
         int own = config.settings().get(StreamsSettings.NUM_STANDBY_REPLICAS);
         if (!asksForStreamsGroup()) return own;
         try {
-            return admin.configs(Admin.GROUP, id, List.of("streams.num.standby.replicas")).stream()
+            return admin.configs().of(AdminConfigs.GROUP, id, List.of("streams.num.standby.replicas")).stream()
                     .filter(each -> each.value() != null).mapToInt(each -> Integer.parseInt(each.value()))
                     .reduce(own, Math::max);
         } catch (Refused refused) {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Uuid;
 
 /// Records the topic ids of a task's changelogs, as lines `<topic> <id>` in `<task>/moldau-changelogs`. A changelog
@@ -15,10 +15,10 @@ final class ChangelogIds {
     private ChangelogIds() {}
 
     /// Fetches the current topic ids by name. Omits topics that do not exist, or for which the broker reports no id.
-    static Map<String, String> now(Admin admin, Collection<String> topics) {
+    static Map<String, String> now(ClusterAdmin admin, Collection<String> topics) {
         Map<String, String> ids = new TreeMap<>();
         for (String each : topics) {
-            var topic = admin.topic(each);
+            var topic = admin.topics().find(each);
             if (topic != null && !topic.topicId().equals(Uuid.ZERO)) ids.put(each, topic.topicId().toString());
         }
         return ids;

@@ -3,18 +3,19 @@ package moldau.streams.engine.run;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.acl.AclOperation;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.engine.snapshot.ReadProof;
 import moldau.streams.processor.TaskId;
 import moldau.wire.Errors;
-import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,10 +27,10 @@ final class CommittedReadProof implements ReadProof {
     /// The value in a Metadata response when the broker does not report authorized operations.
     private static final int UNKNOWN_OPERATIONS = Integer.MIN_VALUE;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final String applicationId;
 
-    CommittedReadProof(Admin admin, String applicationId) {
+    CommittedReadProof(ClusterAdmin admin, String applicationId) {
         this.admin = admin;
         this.applicationId = applicationId;
     }
@@ -43,10 +44,8 @@ final class CommittedReadProof implements ReadProof {
     ///
     /// @return one of the topics that this instance may not read; null if there is none
     String forbidden(Collection<TopicPartition> changelogs) {
-        MetadataRequest request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
-                .withIncludeTopicAuthorizedOperations(true).withTopics(changelogs.stream().map(TopicPartition::topic)
-                        .distinct().map(MetadataRequest.Topic.DEFAULT::withName).toList());
-        for (MetadataResponse.Topic each : admin.links().askAny(request, MetadataResponse.class).topics()) {
+        List<String> topics = changelogs.stream().map(TopicPartition::topic).distinct().toList();
+        for (MetadataResponse.Topic each : admin.topics().metadataRequest(topics, true).await().topics()) {
             int operations = each.topicAuthorizedOperations();
             boolean lacksRead = each.errorCode() == Errors.NONE && operations != UNKNOWN_OPERATIONS
                     && (operations & 1 << AclOperation.READ.code()) == 0;
@@ -60,9 +59,9 @@ final class CommittedReadProof implements ReadProof {
         try {
             // Commit the end offsets, so that the temporary group shows no lag.
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-            admin.offsets(changelogs, Admin.LATEST).forEach(
+            admin.offsets().at(changelogs, AdminOffsets.LATEST).forEach(
                     (changelog, end) -> offsets.put(changelog, new OffsetAndMetadata(end, token)));
-            admin.groups().commitOffsets(group(task), offsets).forEach(
+            admin.groupOffsets().commitEach(group(task), offsets).forEach(
                     (changelog, error) -> Refused.check(error, changelog.toString(), null));
         } catch (Refused refused) {
             if (refused.code() != Errors.GROUP_AUTHORIZATION_FAILED
@@ -78,7 +77,7 @@ final class CommittedReadProof implements ReadProof {
     @Override
     public boolean isThere(TaskId task, Collection<TopicPartition> changelogs, String token) throws IOException {
         try {
-            Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(group(task));
+            Map<TopicPartition, Committed> committed = admin.groupOffsets().committed(group(task));
             return changelogs.stream()
                     .allMatch(each -> committed.containsKey(each) && token.equals(committed.get(each).metadata()));
         } catch (Refused | Unreachable failure) {

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntBiFunction;
 import moldau.base.settings.Settings;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.errors.InterruptException;
@@ -614,7 +614,7 @@ public final class Engine {
         if (lifecycle.state() == State.CREATED) {
             formerMembers.addAll(staying);
         } else if (!staying.isEmpty() && application != null && !application.clients().isStatic()) {
-            try (Admin admin = InnerClients.briefAdmin(config, clientId)) {
+            try (ClusterAdmin admin = InnerClients.briefAdmin(config, clientId)) {
                 FormerMembers.remove(admin, application.id(), staying);
             }
         }

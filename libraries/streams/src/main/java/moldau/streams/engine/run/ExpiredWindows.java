@@ -53,7 +53,7 @@ final class ExpiredWindows {
         try (TaskConsumer consumer = application.clients().tailConsumer(thread)) {
             Map<TopicPartition, Long> times = readTails(consumer);
             if (times.isEmpty()) return starts;
-            application.admin().offsets(times).forEach((changelog, first) -> {
+            application.admin().offsets().at(times).forEach((changelog, first) -> {
                 if (first.offset() >= 0) starts.put(changelog, first.offset());
             });
         } catch (Refused | Unreachable | TimeoutException failure) {

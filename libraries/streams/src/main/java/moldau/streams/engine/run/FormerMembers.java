@@ -2,8 +2,8 @@ package moldau.streams.engine.run;
 
 import java.util.Collection;
 import java.util.List;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ final class FormerMembers {
         remove(application.admin(), application.id(), former);
     }
 
-    static void remove(Admin admin, String group, Collection<String> former) {
+    static void remove(ClusterAdmin admin, String group, Collection<String> former) {
         try {
             admin.groups().remove(group, former);
         } catch (Refused | Unreachable failure) {

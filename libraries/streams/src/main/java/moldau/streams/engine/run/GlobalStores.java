@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.header.Headers;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.store.Cache;
@@ -221,7 +221,7 @@ final class GlobalStores implements Runnable {
         open();
         Map<TopicPartition, Long> starts =
                 callWithRetries("the start offsets",
-                        () -> application.admin().offsets(inputs.keySet(), Admin.EARLIEST));
+                        () -> application.admin().offsets().at(inputs.keySet(), AdminOffsets.EARLIEST));
         Map<TopicPartition, Long> ends = callWithRetries("the end offsets", () -> reader.endOffsets(inputs.keySet()));
         Map<String, String> ids = callWithRetries("the ids", () -> ChangelogIds.now(application.admin(),
                 inputs.keySet().stream().map(TopicPartition::topic).distinct().toList()));

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.base.fault.Malformed;
-import moldau.client.Admin;
 import moldau.client.Assignor;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.StreamsConfig;
 import moldau.streams.engine.group.AssignableTask;
 import moldau.streams.engine.group.AssignmentRound;
@@ -124,10 +124,11 @@ final class GroupLeader {
     private Map<TopicPartition, Long> ends(Collection<TopicPartition> changelogs, Set<String> inputs) {
         if (changelogs.isEmpty()) return Map.of();
         try {
-            Map<TopicPartition, Long> ends = new HashMap<>(application.admin().offsets(changelogs, Admin.LATEST));
+            Map<TopicPartition, Long> ends =
+                    new HashMap<>(application.admin().offsets().at(changelogs, AdminOffsets.LATEST));
             if (changelogs.stream().noneMatch(each -> inputs.contains(each.topic()))) return ends;
             // No store has more of an input than the group has committed.
-            Map<TopicPartition, Groups.Committed> committed = application.admin().groups().committed(application.id());
+            Map<TopicPartition, Committed> committed = application.admin().groupOffsets().committed(application.id());
             ends.replaceAll((changelog, end) -> !inputs.contains(changelog.topic()) ? end
                     : committed.containsKey(changelog) ? committed.get(changelog).offset() : 0);
             return ends;

@@ -4,12 +4,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.InvalidOffsetException;
 import moldau.client.consumer.LogTruncationException;
 import moldau.client.consumer.NoOffsetForPartitionException;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.AutoOffsetReset;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.topology.SubTopology;
@@ -33,12 +33,12 @@ final class InputStart {
 
     /// @return the committed offsets of those inputs that have one
     Map<TopicPartition, OffsetAndMetadata> seek(
-            TopologyPlan plan, Set<TopicPartition> inputs, Map<TopicPartition, Groups.Committed> committed) {
+            TopologyPlan plan, Set<TopicPartition> inputs, Map<TopicPartition, Committed> committed) {
         Map<TopicPartition, OffsetAndMetadata> resumed = new HashMap<>();
         // Pause the inputs, because records polled before the task runs would be dropped and never fetched again.
         consumer.pause(inputs);
         for (TopicPartition input : inputs) {
-            Groups.Committed at = committed.get(input);
+            Committed at = committed.get(input);
             if (at != null) {
                 Optional<Integer> epoch = Optional.of(at.leaderEpoch()).filter(each -> each >= 0);
                 resumed.put(input, new OffsetAndMetadata(at.offset(), epoch, at.metadata()));

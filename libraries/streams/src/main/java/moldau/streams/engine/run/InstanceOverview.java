@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.metrics.stats.CumulativeSum;
 import moldau.client.common.utils.AppInfoParser;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.metrics.MetricGroup;
 import moldau.streams.KafkaStreams;
 import moldau.streams.LagInfo;
@@ -75,7 +75,7 @@ final class InstanceOverview {
         if (changelogs.isEmpty()) return lags;
         Map<TopicPartition, Long> ends = new Outage(application, 0).await("the end offsets of the changelogs",
                 () -> threads.stream().allMatch(TaskLoop::isEnding),
-                () -> application.admin().offsets(changelogs, Admin.LATEST));
+                () -> application.admin().offsets().at(changelogs, AdminOffsets.LATEST));
         for (OpenTask task : tasks) {
             task.changelogs().forEach((store, changelog) -> {
                 long end = ends.getOrDefault(changelog, 0L);

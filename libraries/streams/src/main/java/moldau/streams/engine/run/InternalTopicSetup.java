@@ -3,10 +3,11 @@ package moldau.streams.engine.run;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.errors.TimeoutException;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.streams.errors.StreamsException;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
@@ -16,13 +17,13 @@ import org.slf4j.LoggerFactory;
 final class InternalTopicSetup {
     private static final Logger LOG = LoggerFactory.getLogger(InternalTopicSetup.class);
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final short replication;
     private final Map<String, String> overrides;
 
     /// @param replication `replication.factor`
     /// @param overrides settings of the program for all of them: `topic.*`
-    InternalTopicSetup(Admin admin, int replication, Map<String, String> overrides) {
+    InternalTopicSetup(ClusterAdmin admin, int replication, Map<String, String> overrides) {
         this.admin = admin;
         this.replication = (short) replication;
         this.overrides = overrides;
@@ -43,7 +44,7 @@ final class InternalTopicSetup {
     /// Partitions of all topics by name.
     Map<String, Integer> partitions() {
         Map<String, Integer> counts = new TreeMap<>();
-        for (var each : admin.topics()) {
+        for (var each : admin.topics().list()) {
             if (each.errorCode() == Errors.NONE) counts.put(each.name(), each.partitions().size());
         }
         return counts;
@@ -60,12 +61,12 @@ final class InternalTopicSetup {
     private void make(TaskLayout.Made topic) {
         Map<String, String> settings = settings(topic);
         try {
-            admin.createTopic(new Admin.NewTopic(
+            admin.topics().create(new TopicSpec(
                     topic.name(), topic.partitions(), replication, settings), false);
             LOG.info("Created topic {} with {} partitions and {}", topic.name(), topic.partitions(), settings);
         } catch (Refused refused) {
             if (refused.code() == Errors.TOPIC_ALREADY_EXISTS) {
-                var made = admin.topic(topic.name());
+                var made = admin.topics().find(topic.name());
                 if (made != null && made.partitions().size() != topic.partitions()) {
                     throw differs(topic, made.partitions().size());
                 }

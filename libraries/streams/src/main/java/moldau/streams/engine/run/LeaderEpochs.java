@@ -1,44 +1,42 @@
 package moldau.streams.engine.run;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ListedOffset;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.OffsetForLeaderEpochRequest;
-import moldau.wire.message.OffsetForLeaderEpochResponse;
 
 /// Looks up the leader epochs of partitions and their end offsets, to detect log truncation (KIP-320). The methods
 /// block.
-record LeaderEpochs(Admin admin) {
+record LeaderEpochs(ClusterAdmin admin) {
     static final int UNKNOWN = -1;
-    private static final int CONSUMER = -1;
 
     /// A store's last changelog offset, and a leader epoch in which the changelog contained that offset.
     record Mark(long offset, int epoch) {}
 
     Map<TopicPartition, Integer> current(Collection<TopicPartition> partitions) {
-        return partitions.isEmpty() ? Map.of() : epochs(admin.offsets(latest(partitions)));
+        return partitions.isEmpty() ? Map.of() : epochs(admin.offsets().at(latest(partitions)));
     }
 
     /// As [#current], but leaves out the partitions whose leaders are not available.
     Map<TopicPartition, Integer> available(Collection<TopicPartition> partitions) {
-        return epochs(admin.offsetsAtOnce(latest(partitions), (byte) 0));
+        return epochs(admin.offsets().ofReadyLeaders(latest(partitions), (byte) 0));
     }
 
     private static Map<TopicPartition, Long> latest(Collection<TopicPartition> partitions) {
         Map<TopicPartition, Long> wanted = new TreeMap<>();
-        for (TopicPartition each : partitions) wanted.put(each, Admin.LATEST);
+        for (TopicPartition each : partitions) wanted.put(each, AdminOffsets.LATEST);
         return wanted;
     }
 
-    private static Map<TopicPartition, Integer> epochs(Map<TopicPartition, Admin.Position> ends) {
+    private static Map<TopicPartition, Integer> epochs(Map<TopicPartition, ListedOffset> ends) {
         Map<TopicPartition, Integer> epochs = new TreeMap<>();
         ends.forEach((partition, end) -> epochs.put(partition, end.leaderEpoch()));
         return epochs;
@@ -71,17 +69,10 @@ record LeaderEpochs(Admin admin) {
     }
 
     private long endOf(TopicPartition partition, int epoch) {
-        var leader = Optional.ofNullable(admin.topic(partition.topic())).stream()
+        var leader = Optional.ofNullable(admin.topics().find(partition.topic())).stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(each -> each.partitionIndex() == partition.partition() && each.leaderId() >= 0).findAny()
                 .orElseThrow(() -> new Unreachable("it has no leader"));
-        var row = new OffsetForLeaderEpochRequest.Partition(partition.partition(), leader.leaderEpoch(), epoch);
-        var request = new OffsetForLeaderEpochRequest(
-                CONSUMER, List.of(new OffsetForLeaderEpochRequest.Topic(partition.topic(), List.of(row))));
-        Links links = admin.links();
-        var response = (OffsetForLeaderEpochResponse) links.await(links.ask(links.broker(leader.leaderId()), request));
-        var end = response.topics().getFirst().partitions().getFirst();
-        Refused.check(end.errorCode(), "partition " + partition, null);
-        return end.endOffset();
+        return admin.offsets().epochEndRequest(partition, epoch, leader.leaderEpoch()).awaitFrom(leader.leaderId());
     }
 }

@@ -34,7 +34,7 @@ final class MoveProgress {
         boolean hasAdvanced = false;
         try {
             long wallMs = application.world().clock().wallMs();
-            for (var each : application.admin().groups().committed(MoveNote.group(application.id())).entrySet()) {
+            for (var each : application.admin().groupOffsets().committed(MoveNote.group(application.id())).entrySet()) {
                 MoveNote note = MoveNote.read(each.getKey().partition(), each.getValue().metadata(), wallMs);
                 if (note != null) hasAdvanced |= isFurther(note);
             }

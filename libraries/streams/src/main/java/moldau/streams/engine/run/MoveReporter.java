@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -24,7 +24,7 @@ final class MoveReporter {
     /// The reporting interval. A transfer that finishes sooner is not reported at all.
     private static final long EVERY_MS = 2_000;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final HelperThreads helpers;
     private final String group;
     private final Map<TaskId, Move> moves = new ConcurrentHashMap<>();
@@ -33,7 +33,7 @@ final class MoveReporter {
 
     private record Move(TopicPartition changelog, RestoreStatus filling) {}
 
-    MoveReporter(Admin admin, String applicationId, HelperThreads helpers) {
+    MoveReporter(ClusterAdmin admin, String applicationId, HelperThreads helpers) {
         this.helpers = helpers;
         this.admin = admin;
         this.group = MoveNote.group(applicationId);
@@ -80,7 +80,9 @@ final class MoveReporter {
         });
         if (notes.isEmpty()) return;
         try {
-            if (admin.groups().commitOffsets(group, notes).containsValue(Errors.GROUP_AUTHORIZATION_FAILED)) refused();
+            if (admin.groupOffsets().commitEach(group, notes).containsValue(Errors.GROUP_AUTHORIZATION_FAILED)) {
+                refused();
+            }
             // Deleting the group is safe, because other instances publish their progress again shortly.
             else if (noted.isEmpty()) admin.groups().delete(group);
         } catch (Refused failure) {

@@ -5,9 +5,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import moldau.base.fault.Malformed;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminGroups;
+import moldau.client.engine.admin.Participants;
 import moldau.streams.engine.group.GroupInstances;
 import moldau.streams.processor.TaskId;
 import moldau.wire.Errors;
@@ -73,7 +74,7 @@ final class PlacementLookup {
 
     private void lookUp(long version, boolean isStreamsGroup) {
         try {
-            Groups groups = application.admin().groups();
+            AdminGroups groups = application.admin().groups();
             (isStreamsGroup ? inStreamsGroup(groups) : inClassicGroup(groups))
                     .ifPresent(here -> own.described(version, here));
         } catch (Refused | Unreachable | Malformed failure) {
@@ -90,8 +91,8 @@ final class PlacementLookup {
     }
 
     /// @return empty while the group rebalances
-    private Optional<Set<TaskId>> inClassicGroup(Groups groups) {
-        Groups.Participants members = groups.participants(application.id());
+    private Optional<Set<TaskId>> inClassicGroup(AdminGroups groups) {
+        Participants members = groups.participants(application.id());
         if (!members.state().equals("Stable")) return Optional.empty();
         UUID self = application.directory().processId();
         Set<TaskId> here = new TreeSet<>();
@@ -102,8 +103,8 @@ final class PlacementLookup {
     }
 
     /// @return empty while the target assignment is older than the last change of members
-    private Optional<Set<TaskId>> inStreamsGroup(Groups groups) {
-        var group = groups.streams().describe(application.id()).group();
+    private Optional<Set<TaskId>> inStreamsGroup(AdminGroups groups) {
+        var group = groups.running(application.id()).group();
         if (group.assignmentEpoch() < group.groupEpoch()) return Optional.empty();
         return Optional.of(GroupInstances.targetOf(group, application.directory().processId()));
     }

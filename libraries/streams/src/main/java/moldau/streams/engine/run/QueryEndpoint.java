@@ -129,7 +129,8 @@ final class QueryEndpoint implements QueryableInstance, AutoCloseable {
 
     @Override
     public List<TopicPartition> changelog(String store, byte[] key) {
-        List<TopicPartition> all = application.admin().partitions(changelogTopic(application.lastPlan(), store));
+        List<TopicPartition> all =
+                application.admin().topics().partitions(changelogTopic(application.lastPlan(), store));
         // The topic of a global store may be partitioned in any way.
         return key == null || isEverywhere(store) ? all : List.of(all.get(Murmur2.partition(key, all.size())));
     }

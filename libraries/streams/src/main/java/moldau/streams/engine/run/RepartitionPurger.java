@@ -54,7 +54,7 @@ final class RepartitionPurger {
 
     private void delete(Map<TopicPartition, Long> before) {
         try {
-            application.admin().deleteRecords(before);
+            application.admin().offsets().deleteRecords(before).await().all();
         } catch (Refused | Unreachable failure) {
             LOG.warn("Consumed records of repartition topics could not be deleted; the next purge will retry: {}",
                     failure.getMessage());

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import moldau.base.Clock;
 import moldau.base.os.FileTree;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.run.SnapshotPeers.Peer;
 import moldau.streams.engine.snapshot.ArchivedSnapshot;
@@ -126,7 +126,7 @@ final class SnapshotJob implements Runnable {
     @Override
     public void run() {
         try {
-            long ends = sum(application.admin().offsets(changelogs.values(), Admin.LATEST).values());
+            long ends = sum(application.admin().offsets().at(changelogs.values(), AdminOffsets.LATEST).values());
             if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable && mayRead()) {
                 Fetched found = fromPeers();
                 fetched = found == null && exchange.archive() != null ? fromArchive() : found;
@@ -303,9 +303,9 @@ final class SnapshotJob implements Runnable {
         if (offer.stores().isEmpty()) return "it has no store of the task on disk";
         Path own = application.directory().of(task);
         Map<TopicPartition, Long> had = ChangelogIds.differ(own, ids) ? Map.of() : DiskOffsets.of(own.toFile());
-        Map<TopicPartition, Long> starts = application.admin().offsets(changelogs.values(), Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = application.admin().offsets(changelogs.values(), Admin.LATEST);
-        Map<TopicPartition, Groups.Committed> committed =
+        Map<TopicPartition, Long> starts = application.admin().offsets().at(changelogs.values(), AdminOffsets.EARLIEST);
+        Map<TopicPartition, Long> ends = application.admin().offsets().at(changelogs.values(), AdminOffsets.LATEST);
+        Map<TopicPartition, Committed> committed =
                 Collections.disjoint(inputs, changelogs.values()) ? Map.of() : application.committed(inputs);
         long gained = 0;
         long records = 0;

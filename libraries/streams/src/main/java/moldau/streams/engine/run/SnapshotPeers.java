@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
 import moldau.base.fault.Malformed;
-import moldau.client.Groups;
+import moldau.client.engine.admin.AdminGroups;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.streams.engine.group.GroupInstances;
@@ -118,10 +118,10 @@ final class SnapshotPeers {
     }
 
     private GroupInstances census() {
-        Groups groups = application.admin().groups();
+        AdminGroups groups = application.admin().groups();
         if (application.asksForStreamsGroup()) {
             try {
-                return GroupInstances.of(groups.streams().describe(application.id()));
+                return GroupInstances.of(groups.running(application.id()));
             } catch (Refused classic) {
                 LOG.debug("{} may be a classic group all the same: {}", application.id(), classic.getMessage());
             }

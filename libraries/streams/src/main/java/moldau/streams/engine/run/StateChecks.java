@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.engine.task.StreamTask.ChangelogState;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
@@ -36,8 +36,8 @@ final class StateChecks {
         Map<String, String> ids = ChangelogIds.now(application.admin(), topics);
         if (ids.size() < topics.size()) {
             // A new topic may not be in the broker's metadata yet. Listing its offsets waits until it is.
-            application.admin().offsets(topics.stream().map(each -> new TopicPartition(each, 0)).toList(),
-                    Admin.LATEST);
+            application.admin().offsets().at(topics.stream().map(each -> new TopicPartition(each, 0)).toList(),
+                    AdminOffsets.LATEST);
             ids = ChangelogIds.now(application.admin(), topics);
         }
         Set<TaskId> strange = new TreeSet<>();
@@ -59,10 +59,10 @@ final class StateChecks {
     ///
     /// @param committed the offsets of the group
     /// @return the tasks that have such a store, and have to be closed and opened again
-    Set<TaskId> distrustOutdated(List<HeldTask> fresh, Map<TopicPartition, Groups.Committed> committed) {
+    Set<TaskId> distrustOutdated(List<HeldTask> fresh, Map<TopicPartition, Committed> committed) {
         Set<TopicPartition> filled = filled(fresh);
         Map<TopicPartition, Long> ends =
-                filled.isEmpty() ? Map.of() : application.admin().offsets(filled, Admin.LATEST);
+                filled.isEmpty() ? Map.of() : application.admin().offsets().at(filled, AdminOffsets.LATEST);
         TombstoneRetention retention = new TombstoneRetention(application.admin(), filled);
         Map<TopicPartition, Integer> epochs = new LeaderEpochs(application.admin())
                 .current(fresh.stream().flatMap(StateChecks::changelogs).map(ChangelogState::changelog).toList());
@@ -98,7 +98,7 @@ final class StateChecks {
     Set<TaskId> distrustTrimmed(List<HeldTask> tasks) {
         Set<TopicPartition> filled = filled(tasks);
         if (filled.isEmpty()) return Set.of();
-        Map<TopicPartition, Long> starts = application.admin().offsets(filled, Admin.EARLIEST);
+        Map<TopicPartition, Long> starts = application.admin().offsets().at(filled, AdminOffsets.EARLIEST);
         Set<TaskId> trimmed = new TreeSet<>();
         for (HeldTask held : tasks) {
             for (ChangelogState log : filled(held)) {
@@ -136,7 +136,7 @@ final class StateChecks {
     }
 
     /// Returns the group's committed offset for an input partition, or 0 if there is none.
-    static long next(Map<TopicPartition, Groups.Committed> committed, TopicPartition input) {
+    static long next(Map<TopicPartition, Committed> committed, TopicPartition input) {
         return committed.containsKey(input) ? committed.get(input).offset() : 0;
     }
 

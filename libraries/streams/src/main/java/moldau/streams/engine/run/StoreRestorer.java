@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
@@ -74,7 +74,7 @@ final class StoreRestorer implements AutoCloseable {
     ///
     /// @param committed the group's offsets, for changelogs that are source topics
     /// @return the tasks whose store offsets are out of range, and which must be rebuilt from empty stores
-    Set<TaskId> begin(Collection<HeldTask> tasks, Map<TopicPartition, Groups.Committed> committed) {
+    Set<TaskId> begin(Collection<HeldTask> tasks, Map<TopicPartition, Committed> committed) {
         Map<TopicPartition, StreamTask.ChangelogState> logs = new TreeMap<>();
         Map<TopicPartition, HeldTask> owners = new TreeMap<>();
         for (HeldTask held : tasks) {
@@ -86,8 +86,8 @@ final class StoreRestorer implements AutoCloseable {
             }
         }
         if (logs.isEmpty()) return Set.of();
-        Map<TopicPartition, Long> starts = application.admin().offsets(logs.keySet(), Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = application.admin().offsets(logs.keySet(), Admin.LATEST);
+        Map<TopicPartition, Long> starts = application.admin().offsets().at(logs.keySet(), AdminOffsets.EARLIEST);
+        Map<TopicPartition, Long> ends = application.admin().offsets().at(logs.keySet(), AdminOffsets.LATEST);
         Set<TaskId> strange = new TreeSet<>();
         logs.forEach((changelog, log) -> {
             long first = starts.get(changelog);
@@ -140,7 +140,7 @@ final class StoreRestorer implements AutoCloseable {
                 .filter(each -> !each.isStandby && !each.isDone() && consumer.lag(each.changelog) == 0)
                 .map(each -> each.changelog).toList();
         if (stalled.isEmpty()) return;
-        application.admin().offsets(stalled, Admin.LATEST).forEach((changelog, end) -> {
+        application.admin().offsets().at(stalled, AdminOffsets.LATEST).forEach((changelog, end) -> {
             ChangelogRestore replay = replays.get(changelog);
             replay.held.isAheadOfLog |= end < replay.next;
             replay.end = Math.min(replay.end, end);
@@ -152,7 +152,7 @@ final class StoreRestorer implements AutoCloseable {
         List<ChangelogRestore> bounded =
                 replays.values().stream().filter(each -> each.isSource && each.isStandby).toList();
         if (bounded.isEmpty()) return;
-        Map<TopicPartition, Groups.Committed> committed = application.admin().groups().committed(application.id());
+        Map<TopicPartition, Committed> committed = application.admin().groupOffsets().committed(application.id());
         for (ChangelogRestore each : bounded) {
             each.end = Math.max(each.end, StateChecks.next(committed, each.changelog));
             if (!each.isDone()) consumer.resume(List.of(each.changelog));

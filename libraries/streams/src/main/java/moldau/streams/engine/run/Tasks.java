@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaException;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.consumer.InvalidOffsetException;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.Committed;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.ThreadSubscription;
 import moldau.streams.engine.metrics.ThreadMeters;
@@ -274,7 +274,7 @@ final class Tasks {
     }
 
     private void prepare(TopologyPlan plan, List<HeldTask> fresh) {
-        Map<TopicPartition, Groups.Committed> committed =
+        Map<TopicPartition, Committed> committed =
                 application.committed(fresh.stream().flatMap(each -> each.task.inputs().stream()).toList());
         for (HeldTask each : fresh) {
             if (each.stage != Stage.RESTORING) continue;
@@ -308,7 +308,7 @@ final class Tasks {
             else if (!each.age.isChecked()) resumed.add(each);
         }
         if (resumed.isEmpty()) return;
-        Map<TopicPartition, Groups.Committed> committed =
+        Map<TopicPartition, Committed> committed =
                 application.committed(resumed.stream().flatMap(each -> each.task.inputs().stream()).toList());
         reopen(checks.distrustTrimmed(resumed));
         resumed.retainAll(held.values());

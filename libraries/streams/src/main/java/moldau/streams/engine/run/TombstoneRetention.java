@@ -3,9 +3,10 @@ package moldau.streams.engine.run;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.config.TopicConfig;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.DescribeConfigsResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,12 +17,12 @@ final class TombstoneRetention {
     private static final String POLICY = TopicConfig.CLEANUP_POLICY_CONFIG;
     private static final String RETENTION = TopicConfig.DELETE_RETENTION_MS_CONFIG;
 
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final List<String> topics;
     /// The configurations of the topics, which are fetched on first use.
     private Map<String, List<DescribeConfigsResponse.Config>> configs;
 
-    TombstoneRetention(Admin admin, Collection<TopicPartition> changelogs) {
+    TombstoneRetention(ClusterAdmin admin, Collection<TopicPartition> changelogs) {
         this.admin = admin;
         this.topics = changelogs.stream().map(TopicPartition::topic).distinct().toList();
     }
@@ -43,7 +44,7 @@ final class TombstoneRetention {
     }
 
     private String value(String topic, String key) {
-        if (configs == null) configs = admin.configs(Admin.TOPIC, topics, List.of(POLICY, RETENTION));
+        if (configs == null) configs = admin.configs().ofEach(AdminConfigs.TOPIC, topics, List.of(POLICY, RETENTION));
         for (DescribeConfigsResponse.Config each : configs.getOrDefault(topic, List.of())) {
             if (each.name().equals(key)) return each.value();
         }

@@ -4,10 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ListedOffset;
 
 /// Finds the open stores that may have missed tombstones, because they were cut off from their changelogs, or behind,
 /// for longer than [TombstoneRetention]. Only the thread that reads the changelogs uses it.
@@ -22,7 +23,7 @@ final class TombstoneWatch {
     private final Map<TopicPartition, ReaderAge> ages = new HashMap<>();
     /// The ages at which stores have passed gaps, until they have been compared with the topics' settings.
     private final Map<TopicPartition, Long> doubts = new HashMap<>();
-    private CompletableFuture<Map<TopicPartition, Admin.Position>> sample;
+    private CompletableFuture<Map<TopicPartition, ListedOffset>> sample;
     private long sampledMs;
     private TombstoneRetention retention;
     private long retentionMs;
@@ -82,13 +83,13 @@ final class TombstoneWatch {
         }
         if (sample != null || Math.abs(nowMs - sampledMs) < SAMPLE_MS) return;
         Map<TopicPartition, Long> wanted = new HashMap<>();
-        for (TopicPartition each : ages.keySet()) wanted.put(each, Admin.LATEST);
-        var result = new CompletableFuture<Map<TopicPartition, Admin.Position>>();
+        for (TopicPartition each : ages.keySet()) wanted.put(each, AdminOffsets.LATEST);
+        var result = new CompletableFuture<Map<TopicPartition, ListedOffset>>();
         sample = result;
         sampledMs = nowMs;
         application.helpers().start("changelog-ends-" + application.id(), () -> {
             try {
-                result.complete(application.admin().offsetsAtOnce(wanted, READ_COMMITTED));
+                result.complete(application.admin().offsets().ofReadyLeaders(wanted, READ_COMMITTED));
             } catch (Refused | Unreachable _) {
                 // The consumer reports an outage, and the stores age meanwhile.
             } finally {

@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Unreachable;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class HelpersAtCloseTest {
     @Test
     void aHelperThatIsAskingTheClusterEndsWithTheInstance() throws Exception {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Admin admin = Admin.open(Map.of("bootstrap.servers", "127.0.0.1:" + silent.getLocalPort(),
+            ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", "127.0.0.1:" + silent.getLocalPort(),
                     "default.api.timeout.ms", "600000"));
             var helpers = new HelperThreads();
             Thread asking = helpers.start("asking",

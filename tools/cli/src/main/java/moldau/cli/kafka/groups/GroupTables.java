@@ -11,10 +11,9 @@ import moldau.cli.group.GroupRows;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Terminal;
-import moldau.client.GroupDescription;
 import moldau.client.TopicPartition;
 import moldau.client.common.Node;
-import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.GroupDescription;
 
 /// The tables of `kafka-consumer-groups.sh --describe`: offsets, members or state of groups.
 final class GroupTables {
@@ -32,7 +31,7 @@ final class GroupTables {
 
     /// Prints the groups up to the first that cannot be described, and throws its error.
     void describe(Collection<String> names) {
-        var found = new BulkGroups(cluster.admin().links()).describe(names, false).await();
+        var found = cluster.admin().groups().describe(names, false).await();
         boolean showsOffsets = !given.has("--state") && !given.has("--members");
         GroupRows rows = GroupRows.withGaps(cluster.admin(), !showsOffsets ? List.of()
                 : found.successes().values().stream().map(each -> each.value().group()).toList());

@@ -15,11 +15,11 @@ import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.AdminGroups;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.group.consumer.TopicPatterns;
 import moldau.status.GroupPosition;
 import moldau.wire.Errors;
@@ -120,7 +120,7 @@ public final class KafkaConsumerGroups {
     }
 
     private static void act(Terminal terminal, Arguments given, ClusterClients cluster) {
-        Groups groups = cluster.admin().groups();
+        AdminGroups groups = cluster.admin().groups();
         if (given.has("--list")) {
             list(terminal.out(), given, groups);
             return;
@@ -132,14 +132,14 @@ public final class KafkaConsumerGroups {
         if (given.has("--describe")) {
             new GroupTables(terminal, given, cluster).describe(names);
         } else if (given.has("--delete")) {
-            var deleted = new BulkGroups(cluster.admin().links()).delete(names).await();
+            var deleted = cluster.admin().groups().delete(names).await();
             printDeletions(terminal.out(), "consumer", names, deleted::get);
         } else if (given.has("--reset-offsets")) {
             new OffsetReset(given, cluster.admin(), OffsetReset.Kind.CONSUMER).run(terminal, List.copyOf(names));
         } else {
             var missing = new ArrayList<String>();
             List<TopicPartition> partitions = Topics.named(given, cluster.admin(), missing);
-            deleteOffsets(terminal.out(), groups, given.get("--group", ""), partitions, missing);
+            deleteOffsets(terminal.out(), cluster.admin(), given.get("--group", ""), partitions, missing);
         }
     }
 
@@ -160,11 +160,11 @@ public final class KafkaConsumerGroups {
     }
 
     /// Groups of consumers of either protocol; filtered here, since older brokers do not.
-    private static List<ListGroupsResponse.Group> all(Groups groups) {
+    private static List<ListGroupsResponse.Group> all(AdminGroups groups) {
         return groups.list(List.of(), List.of()).stream().filter(KafkaGroups::isOfConsumers).toList();
     }
 
-    private static void list(PrintStream out, Arguments given, Groups groups) {
+    private static void list(PrintStream out, Arguments given, AdminGroups groups) {
         boolean withState = given.has("--state");
         boolean withType = given.has("--type");
         List<String> states = filter(given, "--state", STATES, "state");
@@ -216,11 +216,11 @@ public final class KafkaConsumerGroups {
 
     /// @param missing topics that were named and do not exist
     static void deleteOffsets(
-            PrintStream out, Groups groups, String name, List<TopicPartition> partitions, List<String> missing) {
+            PrintStream out, ClusterAdmin admin, String name, List<TopicPartition> partitions, List<String> missing) {
         SortedMap<TopicPartition, Short> codes = new TreeMap<>();
         Refused why = null;
         try {
-            if (!partitions.isEmpty()) codes = groups.deleteOffsets(name, partitions);
+            if (!partitions.isEmpty()) codes = admin.groupOffsets().delete(name, partitions);
         } catch (Refused refused) {
             why = refused;
             for (TopicPartition each : partitions) codes.put(each, refused.code());

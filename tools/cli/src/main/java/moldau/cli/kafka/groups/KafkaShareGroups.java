@@ -14,15 +14,14 @@ import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Groups;
 import moldau.client.Refused;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.Node;
-import moldau.client.engine.admin.BulkGroups;
-import moldau.client.engine.admin.BulkShareOffsets;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.AdminGroups;
+import moldau.client.engine.admin.AdminShareOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupConversion;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.ShareGroupDescribeResponse;
@@ -37,7 +36,7 @@ public final class KafkaShareGroups {
     private final PrintStream out;
     private final Arguments given;
     private final ClusterClients cluster;
-    private final Groups groups;
+    private final AdminGroups groups;
 
     private KafkaShareGroups(Terminal terminal, Arguments given, ClusterClients cluster) {
         this.terminal = terminal;
@@ -115,10 +114,10 @@ public final class KafkaShareGroups {
     }
 
     private void describe(Set<String> names) {
-        Links links = cluster.admin().links();
-        var found = new BulkGroups(links).describeShare(names, false).await();
+        ClusterAdmin admin = cluster.admin();
+        var found = admin.groups().describeShare(names, false).await();
         boolean showsOffsets = !given.has("--state") && !given.has("--members");
-        var offsets = new BulkShareOffsets(links)
+        var offsets = admin.shareOffsets()
                 .offsets(showsOffsets ? found.successes().keySet() : Set.of(), _ -> null).await();
         for (String name : names) {
             ShareGroupDescribeResponse.Group group = found.get(name).value();
@@ -131,7 +130,7 @@ public final class KafkaShareGroups {
         }
     }
 
-    private void offsets(String name, Map<TopicPartition, ShareGroups.Standing> offsets) {
+    private void offsets(String name, Map<TopicPartition, AdminShareOffsets.Standing> offsets) {
         if (offsets.isEmpty()) {
             out.println("\nShare group '" + name + "' has no offset information.");
             return;
@@ -167,7 +166,7 @@ public final class KafkaShareGroups {
                 + " %-12s " + (given.has("--verbose") ? "%6$-13s " : "") + "%7$s";
         out.printf(format, "GROUP", "CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS", "MEMBER-EPOCH", "ASSIGNMENT");
         for (ShareGroupDescribeResponse.Member each : all) {
-            List<TopicPartition> has = List.copyOf(ShareGroups.assigned(each));
+            List<TopicPartition> has = List.copyOf(GroupConversion.assigned(each));
             out.printf(format, group.groupId(), each.memberId(), each.clientHost(), each.clientId(), has.size(),
                     each.memberEpoch(), GroupTables.assignment(has));
         }
@@ -178,7 +177,7 @@ public final class KafkaShareGroups {
     private void delete(Set<String> names) {
         var existing = new TreeSet<>(all().stream().map(ListGroupsResponse.Group::groupId).toList());
         existing.retainAll(names);
-        var deleted = new BulkGroups(cluster.admin().links()).delete(existing).await();
+        var deleted = cluster.admin().groups().delete(existing).await();
         KafkaConsumerGroups.printDeletions(out, "share", names, name -> {
             if (!existing.contains(name)) {
                 throw new Refused(Errors.GROUP_ID_NOT_FOUND, "", "Group '" + name + "' is not a share group.");
@@ -189,7 +188,7 @@ public final class KafkaShareGroups {
 
     private void deleteOffsets(String name) {
         var topics = new TreeSet<>(given.all("--topic"));
-        SortedMap<String, Refused> refusals = groups.shares().deleteOffsets(name, topics);
+        SortedMap<String, Refused> refusals = cluster.admin().shareOffsets().delete(name, topics);
         String format = "%n" + column(topics.stream()) + " %s";
         out.printf(format, "TOPIC", "STATUS");
         for (String each : topics) {

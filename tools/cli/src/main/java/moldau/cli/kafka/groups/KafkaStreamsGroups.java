@@ -17,15 +17,13 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.stream.InternalTopics;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
-import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkGroups;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminGroups;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
+import moldau.client.engine.admin.RunningStreamsGroup;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 
@@ -41,10 +39,10 @@ public final class KafkaStreamsGroups {
     private final Terminal terminal;
     private final PrintStream out;
     private final Arguments given;
-    private final Admin admin;
-    private final Groups groups;
+    private final ClusterAdmin admin;
+    private final AdminGroups groups;
 
-    private KafkaStreamsGroups(Terminal terminal, Arguments given, Admin admin) {
+    private KafkaStreamsGroups(Terminal terminal, Arguments given, ClusterAdmin admin) {
         this.terminal = terminal;
         this.out = terminal.out();
         this.given = given;
@@ -142,7 +140,7 @@ public final class KafkaStreamsGroups {
     }
 
     /// The partitions of its source topics that a group has offsets for.
-    static List<TopicPartition> committedInputs(StreamsGroups.Running group, Set<TopicPartition> committed) {
+    static List<TopicPartition> committedInputs(RunningStreamsGroup group, Set<TopicPartition> committed) {
         var sources = new TreeSet<String>();
         for (var each : group.subtopologies()) sources.addAll(each.sourceTopics());
         return committed.stream().filter(each -> sources.contains(each.topic())).toList();
@@ -150,7 +148,7 @@ public final class KafkaStreamsGroups {
 
     /// Returns the topology's repartition and changelog topics that have the names of internal topics. A source topic
     /// can serve as a changelog, and is excluded so that it is never deleted.
-    private static SortedSet<String> internalTopics(StreamsGroups.Running group) {
+    private static SortedSet<String> internalTopics(RunningStreamsGroup group) {
         var named = new TreeSet<String>();
         var sources = new TreeSet<String>();
         for (var each : group.subtopologies()) {
@@ -164,7 +162,7 @@ public final class KafkaStreamsGroups {
 
     /// Describes the groups only if the options ask for a deletion of topics.
     private KeyedResults<String, SortedSet<String>> internalTopics(Collection<String> names) {
-        return new BulkGroups(admin.links()).running(deletesTopics() ? names : List.of())
+        return admin.groups().running(deletesTopics() ? names : List.of())
                 .map(each -> internalTopics(each.value()));
     }
 
@@ -174,7 +172,7 @@ public final class KafkaStreamsGroups {
 
     /// Deletes the topics of each group, and returns the groups whose topics are all gone.
     private List<String> deleteTopics(SortedMap<String, SortedSet<String>> topics) {
-        var deleted = new BulkTopics(admin.links()).deleteAll(topics.values().stream().flatMap(Set::stream).toList());
+        var deleted = admin.topics().deleteAll(topics.values().stream().flatMap(Set::stream).toList());
         return topics.keySet().stream().filter(name -> areGone(name, topics.get(name), deleted)).toList();
     }
 
@@ -196,7 +194,7 @@ public final class KafkaStreamsGroups {
         var existing = new TreeSet<>(all().stream().map(ListGroupsResponse.Group::groupId).toList());
         existing.retainAll(Set.copyOf(names));
         var internal = internalTopics(existing);
-        var outcomes = new BulkGroups(admin.links())
+        var outcomes = admin.groups()
                 .delete(deletesTopics() ? internal.successes().keySet() : existing).await();
         var deleted = new TreeMap<String, SortedSet<String>>();
         KafkaConsumerGroups.printDeletions(out, "streams", names, name -> {
@@ -238,8 +236,8 @@ public final class KafkaStreamsGroups {
     private void deleteOffsets(String name) {
         var missing = new ArrayList<String>();
         List<TopicPartition> partitions = given.has("--all-input-topics")
-                ? committedInputs(groups.streams().describe(name), groups.committed(name).keySet())
+                ? committedInputs(groups.running(name), admin.groupOffsets().committed(name).keySet())
                 : Topics.named(given, given.all("--input-topic"), admin, missing);
-        KafkaConsumerGroups.deleteOffsets(out, groups, name, partitions, missing);
+        KafkaConsumerGroups.deleteOffsets(out, admin, name, partitions, missing);
     }
 }

@@ -14,12 +14,12 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.stream.InternalTopics;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
-import moldau.client.GroupDescription;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.GroupDescription;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -33,11 +33,11 @@ public final class KafkaStreamsReset {
     private final Terminal terminal;
     private final PrintStream out;
     private final Arguments given;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final String id;
     private final boolean isDry;
 
-    private KafkaStreamsReset(Terminal terminal, Arguments given, Admin admin) {
+    private KafkaStreamsReset(Terminal terminal, Arguments given, ClusterAdmin admin) {
         this.terminal = terminal;
         this.out = terminal.out();
         this.given = given;
@@ -92,7 +92,7 @@ public final class KafkaStreamsReset {
 
     /// @return whether all topics that were named exist
     private boolean reset() {
-        List<String> topics = admin.topics().stream().map(MetadataResponse.Topic::name).toList();
+        List<String> topics = admin.topics().list().stream().map(MetadataResponse.Topic::name).toList();
         SortedSet<String> internal = internal(topics);
         empty();
         if (isDry) {
@@ -101,7 +101,7 @@ public final class KafkaStreamsReset {
         boolean areAllThere = seek(topics);
         out.println("Deleting " + (given.has("--internal-topics") ? "specified" : "inferred") + " internal topics "
                 + internal);
-        if (!isDry) new BulkTopics(admin.links()).deleteAll(internal).all();
+        if (!isDry) admin.topics().deleteAll(internal).all();
         out.println("Done.");
         return areAllThere;
     }
@@ -158,11 +158,11 @@ public final class KafkaStreamsReset {
                     out.println("Topic: " + each.topic() + " Partition: " + each.partition() + " Offset: " + offset));
         }
         if (!passed.isEmpty()) {
-            offsets.putAll(admin.offsets(passed, Admin.LATEST));
+            offsets.putAll(admin.offsets().at(passed, AdminOffsets.LATEST));
             out.println("Following intermediate topics offsets will be reset to end (for consumer group " + id + ")");
             for (TopicPartition each : passed) out.println("Topic: " + each.topic());
         }
-        if (!isDry && !offsets.isEmpty()) admin.groups().commit(id, offsets);
+        if (!isDry && !offsets.isEmpty()) admin.groupOffsets().commit(id, offsets);
         if (!offsets.isEmpty()) out.println("Done.");
         return existing.containsAll(inputs) && existing.containsAll(between);
     }
@@ -171,11 +171,11 @@ public final class KafkaStreamsReset {
     private List<TopicPartition> partitions(String kind, String label, List<String> topics, List<String> existing) {
         if (!existing.containsAll(topics)) out.println("Following " + kind + " topics are not found, skipping them");
         for (String each : topics) if (!existing.contains(each)) out.println(label + each);
-        return new BulkTopics(admin.links()).allPartitions(topics.stream().filter(existing::contains).toList());
+        return admin.topics().allPartitions(topics.stream().filter(existing::contains).toList());
     }
 
     private SortedMap<TopicPartition, Long> targets(List<TopicPartition> partitions) {
-        if (SCENARIOS.stream().noneMatch(given::has)) return admin.offsets(partitions, Admin.EARLIEST);
+        if (SCENARIOS.stream().noneMatch(given::has)) return admin.offsets().at(partitions, AdminOffsets.EARLIEST);
         var reset = new OffsetReset(given, admin, OffsetReset.Kind.STREAMS);
         if (!given.has("--from-file")) return reset.fromOptions(terminal, id, partitions).planned();
         SortedMap<TopicPartition, Long> offsets = reset.fromFile(id).planned();

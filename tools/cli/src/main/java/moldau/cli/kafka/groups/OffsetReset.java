@@ -24,12 +24,9 @@ import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkGroups;
-import moldau.client.engine.admin.BulkShareOffsets;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.status.OffsetPlan;
 import moldau.status.OffsetPlan.Target;
@@ -47,7 +44,7 @@ final class OffsetReset {
             .optionalEnd().parseDefaulting(ChronoField.OFFSET_SECONDS, 0).toFormatter();
 
     private final Arguments given;
-    private final Admin admin;
+    private final ClusterAdmin admin;
     private final Kind kind;
 
     /// Of groups, with the options by which their tool names some topics, and all.
@@ -65,7 +62,7 @@ final class OffsetReset {
         }
     }
 
-    OffsetReset(Arguments given, Admin admin, Kind kind) {
+    OffsetReset(Arguments given, ClusterAdmin admin, Kind kind) {
         this.kind = kind;
         this.given = given;
         this.admin = admin;
@@ -155,7 +152,7 @@ final class OffsetReset {
 
     /// Returns the state of each group that has members. These would go on from where they are, so it is not changed.
     private Map<String, String> activeStates(List<String> names) {
-        var bulk = new BulkGroups(admin.links());
+        var bulk = admin.groups();
         KeyedResults<String, String> states = switch (kind) {
             case CONSUMER -> bulk.describe(names, false).await().map(it -> it.value().group().state());
             case SHARE -> bulk.describeShare(names, false).await().map(it -> it.value().groupState());
@@ -252,11 +249,11 @@ final class OffsetReset {
         return switch (kind) {
             case CONSUMER -> name -> plans.get(name).partitions(target());
             case SHARE -> {
-                var offsets = new BulkShareOffsets(admin.links()).offsets(plans.keySet(), _ -> null).await();
+                var offsets = admin.shareOffsets().offsets(plans.keySet(), _ -> null).await();
                 yield name -> offsets.get(name).keySet();
             }
             case STREAMS -> {
-                var running = new BulkGroups(admin.links()).running(plans.keySet());
+                var running = admin.groups().running(plans.keySet());
                 yield name -> KafkaStreamsGroups.committedInputs(
                         running.get(name).value(), plans.get(name).partitions(target()));
             }
@@ -268,7 +265,7 @@ final class OffsetReset {
         List<TopicPartition> named = Topics.named(given, given.all(kind.some), admin, missing);
         if (!missing.isEmpty()) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "", null);
         var existing = Set.copyOf(
-                new BulkTopics(admin.links()).allPartitions(named.stream().map(TopicPartition::topic).toList()));
+                admin.topics().allPartitions(named.stream().map(TopicPartition::topic).toList()));
         var unknown = named.stream().filter(each -> !existing.contains(each)).map(TopicPartition::toString).toList();
         if (!unknown.isEmpty()) {
             throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "",

@@ -12,15 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
-import moldau.client.Groups;
-import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
 import moldau.client.common.Node;
-import moldau.client.engine.admin.BulkGroups;
-import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.Committed;
 import moldau.client.engine.admin.Coordinated;
 import moldau.client.engine.admin.KeyedResults;
+import moldau.client.engine.admin.RunningStreamsGroup;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 import moldau.wire.message.StreamsGroupDescribeResponse.Assignment;
 import moldau.wire.message.StreamsGroupDescribeResponse.Member;
@@ -31,13 +30,13 @@ final class StreamsGroupTables {
     private final PrintStream out;
     private final Node coordinatedBy;
     private final String name;
-    private final StreamsGroups.Running running;
+    private final RunningStreamsGroup running;
     private final StreamsGroupDescribeResponse.Group group;
     private final boolean isVerbose;
 
     private record LogBounds(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
 
-    private StreamsGroupTables(Terminal terminal, Arguments given, Coordinated<StreamsGroups.Running> found) {
+    private StreamsGroupTables(Terminal terminal, Arguments given, Coordinated<RunningStreamsGroup> found) {
         this.out = terminal.out();
         this.coordinatedBy = found.coordinator();
         this.running = found.value();
@@ -49,9 +48,9 @@ final class StreamsGroupTables {
     /// Prints the groups up to the first that cannot be described, and throws its error.
     ///
     /// @return false if what was asked for cannot be shown
-    static boolean describe(Terminal terminal, Arguments given, Admin admin, Collection<String> names) {
+    static boolean describe(Terminal terminal, Arguments given, ClusterAdmin admin, Collection<String> names) {
         var tables =
-                new BulkGroups(admin.links()).running(names).map(each -> new StreamsGroupTables(terminal, given, each));
+                admin.groups().running(names).map(each -> new StreamsGroupTables(terminal, given, each));
         if (given.has("--topology")) names.forEach(each -> tables.get(each).topology());
         else if (given.has("--state")) names.forEach(each -> tables.get(each).state());
         else if (given.has("--members")) names.forEach(each -> tables.get(each).members());
@@ -103,23 +102,25 @@ final class StreamsGroupTables {
                 .collect(Collectors.joining("", role + ": ", ""));
     }
 
-    private static void offsets(Admin admin, Collection<String> names, KeyedResults<String, StreamsGroupTables> all) {
-        var committed = new BulkOffsets(admin.links()).committed(all.successes().keySet()).await();
+    private static void offsets(ClusterAdmin admin, Collection<String> names,
+            KeyedResults<String, StreamsGroupTables> all) {
+        var committed = admin.groupOffsets().committed(all.successes().keySet()).await();
         var shown = new TreeSet<TopicPartition>();
         committed.successes().forEach((name, offsets) -> shown.addAll(all.get(name).partitions(offsets)));
-        var bounds = new LogBounds(admin.offsets(shown, Admin.EARLIEST), admin.offsets(shown, Admin.LATEST));
+        var bounds = new LogBounds(admin.offsets().at(shown, AdminOffsets.EARLIEST),
+                admin.offsets().at(shown, AdminOffsets.LATEST));
         for (String each : names) all.get(each).offsets(committed.get(each), bounds);
     }
 
     /// Returns all assigned or committed partitions, so that a stopped group shows its lag too.
-    private Set<TopicPartition> partitions(Map<TopicPartition, Groups.Committed> committed) {
+    private Set<TopicPartition> partitions(Map<TopicPartition, Committed> committed) {
         var partitions = new TreeSet<>(committed.keySet());
         partitions.removeIf(each -> each.partition() >= running.partitions().getOrDefault(each.topic(), 0));
         for (Member each : group.members()) partitions.addAll(running.inputs(each.assignment()));
         return partitions;
     }
 
-    private void offsets(Map<TopicPartition, Groups.Committed> committed, LogBounds log) {
+    private void offsets(Map<TopicPartition, Committed> committed, LogBounds log) {
         Set<TopicPartition> partitions = partitions(committed);
         if (partitions.isEmpty()) return;
         String format = column(Stream.of(name)) + " " + column(partitions.stream().map(TopicPartition::topic))
@@ -127,7 +128,7 @@ final class StreamsGroupTables {
         out.printf(format, "GROUP", "TOPIC", "PARTITION", "CURRENT-OFFSET", "LEADER-EPOCH", "LOG-END-OFFSET",
                 "OFFSET-LAG");
         for (TopicPartition each : partitions) {
-            Groups.Committed at = committed.get(each);
+            Committed at = committed.get(each);
             out.printf(format, name, each.topic(), each.partition(), at == null ? "-" : at.offset(),
                     GroupTables.dash(at == null ? -1 : at.leaderEpoch()), log.ends.get(each),
                     log.ends.get(each) - (at == null ? log.starts.get(each) : at.offset()));

@@ -3,10 +3,9 @@ package moldau.cli.kafka.groups;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.cli.options.Arguments;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 
 /// What `--topic clicks` and `--topic clicks:0,1` name.
@@ -16,14 +15,14 @@ final class Topics {
     /// All partitions named, in order.
     ///
     /// @param missing gets the topics that do not exist
-    static List<TopicPartition> named(Arguments given, Admin admin, List<String> missing) {
+    static List<TopicPartition> named(Arguments given, ClusterAdmin admin, List<String> missing) {
         return named(given, given.all("--topic"), admin, missing);
     }
 
     /// As above, of the values of some other option.
-    static List<TopicPartition> named(Arguments given, List<String> texts, Admin admin, List<String> missing) {
+    static List<TopicPartition> named(Arguments given, List<String> texts, ClusterAdmin admin, List<String> missing) {
         var partitions = new ArrayList<TopicPartition>();
-        var ofTopics = new BulkTopics(admin.links())
+        var ofTopics = admin.topics()
                 .partitions(texts.stream().filter(each -> !each.contains(":")).toList()).await();
         for (String each : texts) {
             int colon = each.indexOf(':');

@@ -12,7 +12,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.TopicPartition;
 import moldau.client.common.TopicPartitionReplica;
-import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.AdminLogDirs;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 
@@ -22,7 +22,7 @@ final class DirectoryMoves {
     private static final long RETRY_MS = 100;
 
     private final PrintStream out;
-    private final BulkLogDirs logDirs;
+    private final AdminLogDirs logDirs;
     private final SortedMap<Replica, String> wanted = new TreeMap<>();
 
     /// One replica, as the tool writes it.
@@ -47,7 +47,7 @@ final class DirectoryMoves {
     /// @param future where it goes; null if it stays
     private record Place(String current, String future) {}
 
-    DirectoryMoves(PrintStream out, BulkLogDirs logDirs, ReassignmentFile file) {
+    DirectoryMoves(PrintStream out, AdminLogDirs logDirs, ReassignmentFile file) {
         this.out = out;
         this.logDirs = logDirs;
         file.directories().forEach((partition, of) ->

@@ -14,7 +14,6 @@ import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.engine.admin.BulkLogDirs;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeLogDirsResponse;
 
@@ -43,7 +42,7 @@ public final class KafkaLogDirs {
 
     private static int describe(Terminal terminal, ClusterClients cluster, Arguments given) {
         var there = new TreeSet<Integer>();
-        for (var each : cluster.admin().describeCluster().brokers()) there.add(each.brokerId());
+        for (var each : cluster.admin().nodes().describe().brokers()) there.add(each.brokerId());
         Set<Integer> brokers = brokers(given, there);
         var missing = new ArrayList<>(brokers);
         missing.removeAll(there);
@@ -53,7 +52,7 @@ public final class KafkaLogDirs {
         }
         Set<String> topics = given.has("--topic-list") ? Set.copyOf(words(given, "--topic-list")) : Set.of();
         terminal.out().println("Querying brokers for log directories information");
-        var logDirs = new BulkLogDirs(cluster.admin().links()).describe(brokers).await();
+        var logDirs = cluster.admin().logDirs().describe(brokers).await();
         List<JsonObject> described = brokers.stream().map(broker -> new JsonObject().with("broker", broker)
                 .with("logDirs", logDirs.get(broker).stream().map(each -> json(each, topics)).toList())).toList();
         terminal.out().println("Received log directory information from brokers " + Reassignment.comma(brokers));

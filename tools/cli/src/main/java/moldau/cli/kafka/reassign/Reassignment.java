@@ -17,9 +17,8 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Replicas;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.AdminReplicas;
 import moldau.wire.Errors;
 import moldau.wire.message.ListPartitionReassignmentsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -39,7 +38,7 @@ final class Reassignment {
         this.given = given;
     }
 
-    private Replicas replicas() {
+    private AdminReplicas replicas() {
         return cluster.admin().replicas();
     }
 
@@ -47,7 +46,7 @@ final class Reassignment {
     private SortedMap<TopicPartition, List<Integer>> held(Collection<String> topics) {
         var held = new TreeMap<TopicPartition, List<Integer>>();
         if (topics.isEmpty()) return held;
-        for (MetadataResponse.Topic topic : cluster.admin().links().metadata(List.copyOf(topics), false).topics()) {
+        for (MetadataResponse.Topic topic : cluster.admin().topics().withBrokers(List.copyOf(topics)).topics()) {
             if (topic.errorCode() != Errors.NONE) continue;
             for (MetadataResponse.Partition each : topic.partitions()) {
                 held.put(new TopicPartition(topic.name(), each.partitionIndex()), each.replicaNodes());
@@ -74,7 +73,7 @@ final class Reassignment {
     }
 
     private DirectoryMoves inside(ReassignmentFile file) {
-        return new DirectoryMoves(out, new BulkLogDirs(cluster.admin().links()), file);
+        return new DirectoryMoves(out, cluster.admin().logDirs(), file);
     }
 
     private long timeoutMs() {
@@ -107,7 +106,7 @@ final class Reassignment {
         List<String> topics = ReassignmentFile.topics(bytes("--topics-to-move-json-file"));
         var held = held(topics, "Topic %s not found.");
         var racks = new TreeMap<Integer, String>();
-        for (var each : cluster.admin().links().metadata(List.of(), false).brokers()) {
+        for (var each : cluster.admin().nodes().metadata().brokers()) {
             if (brokers.contains(each.nodeId())) racks.put(each.nodeId(), each.rack());
         }
         boolean some = racks.values().stream().anyMatch(each -> each != null);
@@ -129,7 +128,7 @@ final class Reassignment {
         ReassignmentFile file = file();
         Map<TopicPartition, List<Integer>> plan = file.replicas();
         var brokers = new TreeSet<Integer>();
-        for (var each : cluster.admin().describeCluster().brokers()) brokers.add(each.brokerId());
+        for (var each : cluster.admin().nodes().describe().brokers()) brokers.add(each.brokerId());
         for (List<Integer> each : plan.values()) {
             for (int id : each) {
                 if (!brokers.contains(id)) throw Failure.of(Exit.FAILED, "", "Unknown broker id " + id);
@@ -169,7 +168,7 @@ final class Reassignment {
         inside(file).begin(timeoutMs());
     }
 
-    private static List<String> failures(SortedMap<TopicPartition, Replicas.Outcome> outcomes) {
+    private static List<String> failures(SortedMap<TopicPartition, AdminReplicas.Outcome> outcomes) {
         var failed = new ArrayList<String>();
         outcomes.forEach((each, outcome) -> {
             if (outcome.error() != Errors.NONE) failed.add(each + ": " + outcome.words());
@@ -213,7 +212,7 @@ final class Reassignment {
         } else {
             var off = new TreeMap<TopicPartition, List<Integer>>();
             for (TopicPartition each : active) off.put(each, List.of());
-            var failed = failures(replicas().move(off));
+            var failed = failures(replicas().move(off, true));
             if (!failed.isEmpty()) {
                 throw Failure.of(Exit.FAILED, "", "Error cancelling partition reassignment" + plural(failed.size())
                         + " for:\n" + String.join("\n", failed));
@@ -230,8 +229,8 @@ final class Reassignment {
     /// The directory of each replica, as far as brokers that can be reached tell.
     private Map<TopicPartition, Map<Integer, String>> directories(Set<TopicPartition> partitions) {
         var found = new TreeMap<TopicPartition, Map<Integer, String>>();
-        var brokers = cluster.admin().describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
-        var logDirs = new BulkLogDirs(cluster.admin().links()).describe(brokers).await();
+        var brokers = cluster.admin().nodes().describe().brokers().stream().map(each -> each.brokerId()).toList();
+        var logDirs = cluster.admin().logDirs().describe(brokers).await();
         for (int broker : brokers) {
             for (var directory : logDirs.get(broker)) {
                 for (var topic : directory.topics()) {

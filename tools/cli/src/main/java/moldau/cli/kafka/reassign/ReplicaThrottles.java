@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import moldau.client.Admin;
-import moldau.client.Admin.ConfigOp;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.ConfigOp;
 import moldau.client.TopicPartition;
-import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -29,13 +29,13 @@ import moldau.wire.message.ListPartitionReassignmentsResponse.Partition;
 
 /// The configs that hold a reassignment back (KIP-73): which replicas, by topic, and how fast, by broker.
 final class ReplicaThrottles {
-    private final Admin admin;
-    private final BulkConfigs configs;
+    private final ClusterAdmin admin;
+    private final AdminConfigs configs;
     private final PrintStream out;
 
-    ReplicaThrottles(Admin admin, PrintStream out) {
+    ReplicaThrottles(ClusterAdmin admin, PrintStream out) {
         this.admin = admin;
-        this.configs = new BulkConfigs(admin.links());
+        this.configs = admin.configs();
         this.out = out;
     }
 
@@ -68,9 +68,10 @@ final class ReplicaThrottles {
                 if (plan.containsKey(each) || !sources.containsKey(each.topic())) continue;
                 others.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition() + ":");
             }
-            var present = configs.describe(Admin.TOPIC, others.keySet(), List.of(LEADER_REPLICAS, FOLLOWER_REPLICAS))
+            var present = configs.describe(AdminConfigs.TOPIC, others.keySet(),
+                    List.of(LEADER_REPLICAS, FOLLOWER_REPLICAS))
                     .await().all();
-            alter(Admin.TOPIC, sources.keySet(), topic -> {
+            alter(AdminConfigs.TOPIC, sources.keySet(), topic -> {
                 var now = present.getOrDefault(topic, List.of());
                 var ops = new ArrayList<ConfigOp>();
                 ops.add(listing(now, LEADER_REPLICAS, sources.get(topic), others.get(topic)));
@@ -100,7 +101,7 @@ final class ReplicaThrottles {
     private void rate(Set<Integer> brokers, long perSecond, String... keys) {
         var ops = new ArrayList<ConfigOp>();
         for (String key : keys) ops.add(new ConfigOp(key, ConfigOp.SET, Long.toString(perSecond)));
-        alter(Admin.BROKER, brokers, _ -> ops).all();
+        alter(AdminConfigs.BROKER, brokers, _ -> ops).all();
     }
 
     private <K> KeyedResults<K, Void> alter(byte type, Set<K> names, Function<K, List<ConfigOp>> ops) {
@@ -112,13 +113,13 @@ final class ReplicaThrottles {
     /// On all brokers, and for some topics. Of those that are gone there is nothing to clear.
     void clear(Set<String> topics) {
         var brokers = new TreeSet<Integer>();
-        for (var each : admin.describeCluster().brokers()) brokers.add(each.brokerId());
+        for (var each : admin.nodes().describe().brokers()) brokers.add(each.brokerId());
         out.println("Clearing broker-level throttles on broker" + Reassignment.plural(brokers.size())
                 + " " + Reassignment.comma(brokers));
-        alter(Admin.BROKER, brokers, _ -> deleted(LEADER_RATE, FOLLOWER_RATE, DIRECTORIES_RATE)).all();
+        alter(AdminConfigs.BROKER, brokers, _ -> deleted(LEADER_RATE, FOLLOWER_RATE, DIRECTORIES_RATE)).all();
         out.println("Clearing topic-level throttles on topic" + Reassignment.plural(topics.size())
                 + " " + Reassignment.comma(topics));
-        alter(Admin.TOPIC, topics, _ -> deleted(LEADER_REPLICAS, FOLLOWER_REPLICAS))
+        alter(AdminConfigs.TOPIC, topics, _ -> deleted(LEADER_REPLICAS, FOLLOWER_REPLICAS))
                 .allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 

@@ -15,11 +15,10 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.state.cluster.Features;
-import moldau.wire.Errors;
 import moldau.wire.message.ApiVersionsResponse;
 import moldau.wire.message.UpdateFeaturesRequest;
-import moldau.wire.message.UpdateFeaturesResponse;
 
 /// `kafka-features.sh`: what brokers could do, and what the cluster has agreed to do.
 public final class KafkaFeatures {
@@ -106,7 +105,7 @@ public final class KafkaFeatures {
     }
 
     private static int describe(PrintStream out, ClusterClients cluster) {
-        ApiVersionsResponse features = cluster.admin().features();
+        ApiVersionsResponse features = cluster.admin().nodes().featuresRequest().await();
         var levels = new TreeMap<String, Short>();
         for (var each : features.finalizedFeatures()) levels.put(each.name(), each.maxVersionLevel());
         var sorted = new ArrayList<>(features.supportedFeatures());
@@ -138,14 +137,12 @@ public final class KafkaFeatures {
             updates.add(UpdateFeaturesRequest.FeatureUpdate.DEFAULT.withFeature(name).withMaxVersionLevel(level)
                     .withUpgradeType(how));
         });
-        var links = cluster.admin().links();
-        var answer = links.askAny(UpdateFeaturesRequest.DEFAULT.withTimeoutMs((int) links.timeoutMs())
-                .withFeatureUpdates(updates).withValidateOnly(isDry), UpdateFeaturesResponse.class);
+        var results = cluster.admin().nodes().updateFeatures(updates, isDry).await();
         int failed = 0;
         for (var each : wanted.entrySet()) {
             String name = each.getKey();
             String to = verb.equals("disable") ? "" : " to " + each.getValue();
-            String why = why(answer, name);
+            String why = why(results, name);
             if (why == null) {
                 out.println(name + (isDry ? " can be " : " was ") + verb + "d" + to + ".");
             } else {
@@ -160,16 +157,13 @@ public final class KafkaFeatures {
     /// What is wrong with the update of a feature, or with all of them.
     ///
     /// @return null if nothing is
-    private static String why(UpdateFeaturesResponse answer, String feature) {
-        short code = answer.errorCode();
-        String words = answer.errorMessage();
-        for (var one : answer.results()) {
-            if (!one.feature().equals(feature) || one.errorCode() == Errors.NONE) continue;
-            code = one.errorCode();
-            words = one.errorMessage();
+    private static String why(KeyedResults<String, Void> results, String feature) {
+        try {
+            results.get(feature);
+            return null;
+        } catch (Refused refused) {
+            return refused.words();
         }
-        if (code == Errors.NONE) return null;
-        return words == null ? Errors.message(code) : words;
     }
 
     private static SortedMap<String, Short> wanted(PrintStream out, Arguments given, String verb) {

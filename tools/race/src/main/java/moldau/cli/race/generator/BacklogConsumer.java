@@ -2,7 +2,7 @@ package moldau.cli.race.generator;
 
 import java.io.IOException;
 import java.nio.channels.Selector;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// Reads a topic that nobody writes to, from its beginning and as fast as the brokers send it.
 public final class BacklogConsumer {
@@ -13,7 +13,7 @@ public final class BacklogConsumer {
     private BacklogConsumer() {}
 
     /// Returns when it has read `expected` records, which are all that the topic holds.
-    public static void drain(Admin admin, String topic, long expected) throws IOException, InterruptedException {
+    public static void drain(ClusterAdmin admin, String topic, long expected) throws IOException, InterruptedException {
         var consumer = new BacklogConsumer();
         var watch = new ProgressWatch();
         Selector selector = Selector.open();

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.batch.Batch;
 
 /// The producers and the consumer of one topic, all on the calling thread. They stay connected between runs. A run
@@ -28,7 +29,7 @@ public final class LoadGenerator implements AutoCloseable {
     private BatchSchedule schedule;
     private Latencies toConsumer;
 
-    public LoadGenerator(Admin admin, String topic, Traffic traffic) throws IOException, InterruptedException {
+    public LoadGenerator(ClusterAdmin admin, String topic, Traffic traffic) throws IOException, InterruptedException {
         this.traffic = traffic;
         batches = new PreparedBatches(traffic);
         ledger = new DeliveryLedger(traffic.recordsPerBatch());
@@ -40,7 +41,7 @@ public final class LoadGenerator implements AutoCloseable {
         }
     }
 
-    private void connect(Admin admin, String topic) throws IOException, InterruptedException {
+    private void connect(ClusterAdmin admin, String topic) throws IOException, InterruptedException {
         List<TopicLeader> leaders = TopicLeader.of(admin, topic);
         var shared = new ProducerConnection.Shared(selector, traffic, batches, ledger);
         int count = Math.max(traffic.connections(), leaders.size());
@@ -53,7 +54,7 @@ public final class LoadGenerator implements AutoCloseable {
                     .mapToObj(each -> led.get((first + each) % led.size())).toList();
             producers.add(new ProducerConnection(shared, leader, partitions, ProducerId.from(admin)));
         }
-        var ends = admin.offsets(admin.partitions(topic), Admin.LATEST);
+        var ends = admin.offsets().at(admin.topics().partitions(topic), AdminOffsets.LATEST);
         for (TopicLeader each : leaders) {
             new ConsumerConnection(selector, each, this::consumed)
                     .fetchFrom(partition -> ends.get(new TopicPartition(topic, partition)));

@@ -1,7 +1,7 @@
 package moldau.cli.race.generator;
 
 import java.io.IOException;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
@@ -12,7 +12,7 @@ record ProducerId(long id, short epoch) {
     private static final int RETRY_MS = 100;
 
     /// Sends InitProducerId with retries. A new broker has no ids until the controller has allocated it a block.
-    static ProducerId from(Admin admin) throws IOException, InterruptedException {
+    static ProducerId from(ClusterAdmin admin) throws IOException, InterruptedException {
         var request = InitProducerIdRequest.DEFAULT.withTransactionalId(null)
                 .withTransactionTimeoutMs(Integer.MAX_VALUE);
         for (int attempt = 1; ; attempt++) {

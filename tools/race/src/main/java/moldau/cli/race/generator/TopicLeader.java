@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.Endpoint;
-import moldau.client.Admin;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Uuid;
 import moldau.wire.message.Api;
 import moldau.wire.message.ApiVersionsResponse;
@@ -16,8 +16,8 @@ import moldau.wire.message.MetadataResponse;
 /// one would measure the failover, so it fails.
 record TopicLeader(Endpoint endpoint, Map<Api, ApiVersionsResponse.ApiVersion> versions, String topic, Uuid topicId,
         List<Integer> partitions) {
-    static List<TopicLeader> of(Admin admin, String name) throws IOException {
-        MetadataResponse.Topic topic = admin.topic(name);
+    static List<TopicLeader> of(ClusterAdmin admin, String name) throws IOException {
+        MetadataResponse.Topic topic = admin.topics().find(name);
         if (topic == null) throw new IOException("the topic " + name + " does not exist");
         var led = new TreeMap<Integer, List<Integer>>();
         for (var each : topic.partitions()) {
@@ -26,7 +26,8 @@ record TopicLeader(Endpoint endpoint, Map<Api, ApiVersionsResponse.ApiVersion> v
         }
         return led.entrySet().stream().map(each -> {
             Endpoint endpoint = admin.links().broker(each.getKey());
-            return new TopicLeader(endpoint, admin.links().versions(endpoint), name, topic.topicId(), each.getValue());
+            var versions = admin.nodes().apiVersions(List.of(endpoint)).get(endpoint);
+            return new TopicLeader(endpoint, versions, name, topic.topicId(), each.getValue());
         }).toList();
     }
 

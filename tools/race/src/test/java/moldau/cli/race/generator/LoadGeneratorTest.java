@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.Map;
-import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.admin.TopicSpec;
 import moldau.server.Server;
 import moldau.wire.batch.Codec;
 import org.junit.jupiter.api.Test;
@@ -20,17 +22,18 @@ class LoadGeneratorTest {
         var traffic = new Traffic(1, 1, 1, 1, 15, Codec.NONE);
         try (Server server = Server.startDevelopment(Map.of("log.dirs", folder.toString(), "moldau.http.listeners", "",
                         "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0"));
-                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            admin.createTopic(new Admin.NewTopic("load", 1, (short) 1, Map.of()), false);
+                ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            admin.topics().create(new TopicSpec("load", 1, (short) 1, Map.of()), false);
             // The lookup waits until the partition has a leader, which the generator does not.
-            long records = admin.offsets(admin.partitions("load"), Admin.LATEST).firstEntry().getValue();
+            long records = admin.offsets().at(admin.topics().partitions("load"), AdminOffsets.LATEST).firstEntry()
+                    .getValue();
             for (int i = 0; i < 2; i++) {
                 try (var generator = new LoadGenerator(admin, "load", traffic)) {
                     records += generator.run(LoadGenerator.HIGHEST_RATE, 100_000, () -> false).records();
                 }
             }
             assertEquals(Map.of(new TopicPartition("load", 0), records),
-                    admin.offsets(admin.partitions("load"), Admin.LATEST));
+                    admin.offsets().at(admin.topics().partitions("load"), AdminOffsets.LATEST));
         }
     }
 }
