@@ -77,13 +77,19 @@ public final class JavaCommand {
                 "-Dmoldau.checks=all", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         if (JAR != null) {
             train();
-            command.addAll(List.of("-XX:AOTCache=" + cache(role), "--add-modules=jdk.management.agent",
-                    "-Xlog:aot*=off", "-Xlog:cds=off"));
+            command.addAll(optionsForCache(cache(role)));
+            command.add("--add-modules=jdk.management.agent");
         }
         command.addAll(options);
         command.addAll(List.of("-cp", JAR == null ? classPath() : JAR + moreJars, Main.class.getName()));
         command.addAll(List.of(words));
         return command;
+    }
+
+    /// As in the launcher, the cache stays at its own address, so that no process has to rewrite its pages.
+    static List<String> optionsForCache(Path cache) {
+        return List.of("-XX:AOTCache=" + cache, "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0",
+                "-Xlog:aot*=off", "-Xlog:cds=off");
     }
 
     private static Path packedCommand() {

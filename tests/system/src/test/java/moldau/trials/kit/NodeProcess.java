@@ -267,12 +267,7 @@ public final class NodeProcess implements AutoCloseable {
                     : List.of("moldau.cli.Main", "server", "start", "-c", file.toString()));
             return command;
         }
-        if (make == Make.APACHE) {
-            return List.of(System.getProperty("java.home") + "/bin/java", "-Xmx400m", "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow", "-cp", JavaCommand.classPath(), "kafka.Kafka",
-                    file.toString());
-        }
+        if (make == Make.APACHE) return ApacheCommand.of("kafka.Kafka", file.toString());
         String launcher = installation == null ? System.getProperty("moldau.launcher", "")
                 : installation.resolve("moldau").toString();
         return launcher.isEmpty() ? JavaCommand.server(jvmOptions, "server", "start", "-c", file.toString())

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import moldau.trials.kit.ApacheCommand;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.JavaCommand;
 import org.apache.kafka.clients.admin.Admin;
@@ -84,9 +85,10 @@ final class ApacheSource implements AutoCloseable {
 
     private static List<String> java(String... words) {
         String jars = System.getProperty("mirror.kafka");
+        if (jars == null) return ApacheCommand.of(words);
         var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx400m",
                 "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp",
-                jars == null ? JavaCommand.classPath() : jars + File.separator + '*'));
+                jars + File.separator + '*'));
         command.addAll(List.of(words));
         return command;
     }

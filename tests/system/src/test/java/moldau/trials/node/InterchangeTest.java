@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import moldau.broker.metadata.EssentialMarks;
 import moldau.history.NodeHistory;
+import moldau.trials.kit.ApacheCommand;
 import moldau.trials.kit.Await;
-import moldau.trials.kit.JavaCommand;
 import moldau.trials.kit.NodeProcess;
 import moldau.wire.WireWriter;
 import moldau.wire.record.ConfigRecord;
@@ -200,9 +200,7 @@ class InterchangeTest {
     }
 
     private Process apache(NodeProcess node, String name, String main, String... arguments) throws IOException {
-        var command = new ArrayList<String>(List.of(
-                System.getProperty("java.home") + "/bin/java", "-Xmx512m", "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp", JavaCommand.classPath(), main));
+        var command = new ArrayList<>(ApacheCommand.of(main));
         command.addAll(Arrays.asList(arguments));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import moldau.trials.kit.ApacheCommand;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.NodeProcess.Make;
 import moldau.trials.nodes.ThreeVoters.Voting;
@@ -125,10 +126,7 @@ class MixedQuorumTest {
     }
 
     private static String tool(String... words) throws Exception {
-        var command = new ArrayList<String>(List.of(System.getProperty("java.home") + "/bin/java",
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty(
-                        "surefire.test.class.path", System.getProperty("java.class.path")),
-                "org.apache.kafka.tools.MetadataQuorumCommand"));
+        var command = new ArrayList<>(ApacheCommand.of("org.apache.kafka.tools.MetadataQuorumCommand"));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
