@@ -147,6 +147,8 @@
     <excludedGroups>long</excludedGroups>
     <!-- Tests with the tag `sampled` try only some of their seeds, except with -Plong or -Dtest. -->
     <moldau.sample>true</moldau.sample>
+    <!-- The same, for their second run with -Dolder.java. -->
+    <older.java.sample>true</older.java.sample>
     <!-- A test that hangs fails, and the build goes on. -->
     <test.minutes>8</test.minutes>
     <!-- .ci/coverage puts JaCoCo here. -->
@@ -618,7 +620,7 @@
                 <configuration>
                   <skip>${older.java.skip}</skip>
                   <jvm>${older.java}/bin/java</jvm>
-                  <argLine>-ea -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                  <argLine>-ea -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dmoldau.sample=${older.java.sample}</argLine>
                   <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
                   <testClassesDirectory>${project.build.directory}/older-java/test-classes</testClassesDirectory>
                   <groups>!long</groups>

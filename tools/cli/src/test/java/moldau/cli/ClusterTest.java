@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau cluster`, with real processes.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class ClusterTest {
     private static final int PORT = 21_092;

@@ -40,6 +40,7 @@ import moldau.broker.config.NodeSettings;
 ///
 /// `-Dstreams.programs=500` tries more of them, `-Dstreams.from=77` begins elsewhere.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class RandomClusterTest {
     private static final int PROGRAMS = Integer.getInteger("streams.programs", 20);

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dstreams.seeds=300 -Dstreams.from=7` runs more seeds, and `-Dstreams.only=5,8` repeats some.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
+@Tag("moldau.streams.engine.run")
 class RuntimeTwinTest {
     private static final int SEEDS = Integer.getInteger("streams.seeds", 6);
     private static final long FROM = Long.getLong("streams.from", 0);

@@ -98,12 +98,14 @@ class LogMovesCrashTest extends MovingReplica {
     /// again.
     @Test
     @Tag("long")
+    @Tag("slow")
     void aTargetThatFillsInTheLastMomentLosesNothing() {
         lateDepartures(false, LogSettings.Durability.REPLICATED, LogMovesCrashTest::fill);
     }
 
     @Test
     @Tag("long")
+    @Tag("slow")
     void aTargetThatFillsInTheLastMomentLosesNothingThatWasSynced() {
         lateDepartures(true, LogSettings.Durability.FSYNC, LogMovesCrashTest::fill);
     }

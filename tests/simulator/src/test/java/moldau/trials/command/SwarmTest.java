@@ -62,6 +62,7 @@ class SwarmTest {
 
     @Test
     @Tag("long")
+    @Tag("slow")
     void everyPromiseIsKeptInEveryShape() throws Exception {
         int threads = Math.min(SEEDS, Runtime.getRuntime().availableProcessors());
         Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-ea:moldau...",

@@ -24,11 +24,13 @@ class ExplorerTest {
     }
 
     @Test
+    @Tag("slow")
     void anyTwoEvents() {
         Scope.allOf(2).forEach(this::assertHolds);
     }
 
     @Test
+    @Tag("slow")
     void tenEventsAtRandom() {
         for (long seed = 0; seed < WALKS; seed++) if (explorer.walk(seed) instanceof String finding) fail(finding);
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Chromium visits two sites behind nginx in known ways, and then reads every figure of the dashboard. The shop has the
 /// script tag, and the blog is counted from its access log. In between, the node and the service are killed.
 @Tag("long")
+@Tag("slow")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 @Tag("browser")
 class SiteBehindNginxTest {

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Apache Kafka's own client sets up an Apache Kafka broker. Its export, applied to an empty node, exports the same.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class ExportFromApacheTest {
     private static final Map<String, String> AUTHORIZER = Map.of("super.users", "User:ANONYMOUS;User:alice",

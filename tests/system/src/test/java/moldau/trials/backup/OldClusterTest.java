@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// reassignment, a kill, a backup and its restore. Apache Kafka then runs on their directories. `-Dpast.seed` draws
 /// another past.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 class OldClusterTest {
     private static final long SEED = Long.getLong("past.seed", 1);

@@ -72,6 +72,7 @@ class BatchInterchangeTest {
 
     @ParameterizedTest
     @EnumSource(Codec.class)
+    @Tag("slow")
     void bothWriteTheSameBytesAtEveryLevel(Codec codec) {
         for (int level : new int[] {-131072, -5, -1, 1, 3, 6, 9, 12, 17, 19}) {
             for (int seed = 0; codec.hasLevel(level) && seed < 2; seed++) {

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 ///   a tag.
 /// - A changed test chooses itself, and a helper or a resource the tests that use it.
 /// - Any other file chooses the tests that name it. Unless it is a page, it also chooses all short tests.
+/// - A file of the build chooses all parts but the optional ones.
 final class Choice {
     private static final Pattern BUILD = Pattern.compile("^(pom\\.xml|\\.mvn/.*|\\.ci/(run|install\\.sh))$");
     private static final Pattern PAGE = Pattern.compile("^(docs|site)/.*|(?!.*/src/).*\\.md");
@@ -67,9 +68,11 @@ final class Choice {
         }
         boolean isOfBuild = BUILD.matcher(path).matches();
         for (Part part : Part.values()) {
-            if (isOfBuild ? part != Part.ARM : part.isDueAfter(path)) parts.putIfAbsent(part, path);
+            if (isOfBuild ? !part.isOptional() : part.isDueAfter(path)) parts.putIfAbsent(part, path);
         }
-        if (!path.contains("/src/main/java/")) singled.addAll(project.withUsers(mentioning(path, _ -> true)));
+        if (!isOfBuild && !path.contains("/src/main/java/")) {
+            singled.addAll(project.withUsers(mentioning(path, _ -> true)));
+        }
         if (PAGE.matcher(path).matches()) return;
         parts.putIfAbsent(Part.VERIFY, path);
         if (module == null) affectedModules.addAll(project.modules.all());

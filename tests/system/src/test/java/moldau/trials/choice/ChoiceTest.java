@@ -173,14 +173,29 @@ class ChoiceTest {
 
         assertEquals(project.sources(SourceOfTests::isRun), all.shortTests());
         assertEquals(project.sources(each -> each.isRun() && !each.parts().isEmpty()), all.longTests());
-        assertEquals(all.longTests(), after("pom.xml").longTests());
+        assertEquals(all.longTests().stream().filter(each -> !each.parts().equals(Set.of(Part.SLOW))).toList(),
+                after("pom.xml").longTests());
+    }
+
+    @Test
+    void slowTestsRunWhenTheyAreNamedOrHaveChanged() {
+        assertEquals(OF_LONG_TESTS, after("pom.xml").partsOfLongTests());
+        assertEquals(OF_LONG_TESTS, after(".ci/run").partsOfLongTests());
+
+        Choice named = Choice.ofParts(project, List.of("slow"));
+        assertEquals(Set.of(Part.SLOW), named.partsOfLongTests());
+        assertEquals(project.sources(each -> each.tags().contains("slow")), named.longTests());
+
+        Choice changed = after(TRIALS + "nodes/GaugeTwinsTest.java");
+        assertEquals(Set.of(Part.SLOW), changed.partsOfLongTests());
+        assertEquals(Set.of("GaugeTwinsTest"), names(changed.longTests()));
     }
 
     @Test
     void everyTagNamesAPartOrAPackage() {
         var unknown = new TreeSet<String>();
         for (SourceOfTests each : project.sources(_ -> true)) unknown.addAll(each.tags());
-        unknown.removeAll(List.of("sampled", Choice.MANUAL, "moldau"));
+        unknown.removeAll(List.of("sampled", Part.SLOW.word(), Choice.MANUAL, "moldau"));
         for (Part part : OF_LONG_TESTS) unknown.remove(part.word());
         for (String path : newFiles) unknown.remove(SourceOfTests.packageOf(SourceOfTests.classOf(path)));
 

@@ -30,7 +30,8 @@ enum Part {
     SERVICES("^(core|services|tools|node/server|libraries/client)/"),
     SITE("^(docs|site)/", "\\.md$", "^\\.ci/(site|javadoc|public-api\\.sh)$", "/public-api\\.txt$",
             "/web/(tokens\\.css|icon\\.svg)$"),
-    /// It runs only when it is named.
+    /// The long tests that are left to `.ci/release`, unless a change singles them out.
+    SLOW(),
     ARM();
 
     private final List<Pattern> paths;
@@ -43,6 +44,11 @@ enum Part {
     boolean isDueAfter(String path) {
         if (path.endsWith(".md") && !path.startsWith("docs/") && !path.contains("/src/")) return this == SITE;
         return paths.stream().anyMatch(each -> each.matcher(path).find());
+    }
+
+    /// Whether it runs as a whole only when it is named.
+    boolean isOptional() {
+        return this == SLOW || this == ARM;
     }
 
     /// Its name on the command line, and JUnit's tag for its tests.

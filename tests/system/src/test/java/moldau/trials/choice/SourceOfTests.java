@@ -98,7 +98,7 @@ final class SourceOfTests {
 
     /// `.ci/run` has the same rule as an expression of tags.
     private static List<Part> partsOf(Set<String> tags) {
-        for (Part alone : List.of(Part.CONNECT, Part.BROWSER, Part.TORTURE)) {
+        for (Part alone : List.of(Part.SLOW, Part.CONNECT, Part.BROWSER, Part.TORTURE)) {
             if (tags.contains(alone.word())) return List.of(alone);
         }
         if (!tags.contains("long") && !tags.contains("sampled")) return List.of();

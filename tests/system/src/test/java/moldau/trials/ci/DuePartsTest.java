@@ -73,6 +73,7 @@ class DuePartsTest {
         assertEquals(List.of("lint", "verify", "chart", "site"), due("--files ./dist/helm/a \"$PWD/docs/a.png\""));
     }
 
+    /// The optional parts are not among these.
     private static List<String> allParts() throws Exception {
         String known = Files.readAllLines(Path.of("../../.ci/run")).stream().filter(line -> line.startsWith("known="))
                 .findFirst().orElseThrow();

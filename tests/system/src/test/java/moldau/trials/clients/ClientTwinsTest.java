@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dtwins.seeds=N` runs so many seeds, from `-Dtwins.from=SEED` on, and `-Dtwins.only=SEED,SEED` runs these.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class ClientTwinsTest {
     private static final List<Long> SEEDS = seeds();

@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Throws every [Kind] at every call into the program's code, in each phase of a producer and a consumer. The program
 /// hears of it as `PluginCalls` says, and ends with the results of a run without failures.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class ThrowingPluginsTest {
     private static final TopicPartition INPUT = new TopicPartition("input", 0);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 /// operator reassigns. All of the simulator's invariants must hold, and the balancer must come to rest without leaving
 /// a throttle. `-Dbalance.seeds=N` runs more seeds, and `-Dbalance.from=N` begins with seed N.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class SimulatedBalancerTest {
     private static final BalancePolicy POLICY = BalancePolicy.of(Map.of(BalancePolicy.MODE, "act",

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dcontract.seeds=N` runs so many seeds, from `-Dcontract.from=SEED` on, and `-Dcontract.only=SEED,SEED` runs these.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class ContractTwinsTest {

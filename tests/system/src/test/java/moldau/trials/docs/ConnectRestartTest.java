@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The console restarts a failed task on the bundled Connect worker, and on that of Kafka 3.8.
 @Tag("long")
+@Tag("slow")
 @Tag("connect")
 class ConnectRestartTest {
     private static final Path OLDER = ConnectGuideTest.WORKER_JARS.resolveSibling("older-worker");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The `connect-*.sh` scripts start Apache's programs, as the reference says.
 @Tag("long")
+@Tag("slow")
 @Tag("connect")
 class ConnectScriptsTest {
     @TempDir

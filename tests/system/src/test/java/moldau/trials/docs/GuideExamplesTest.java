@@ -37,6 +37,7 @@ class GuideExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeMovesFromApacheKafkaAndBack() throws Exception {
         installApacheKafka();
         reader.save("server.properties", Files.readString(Page.ROOT.resolve("config/server.properties")));

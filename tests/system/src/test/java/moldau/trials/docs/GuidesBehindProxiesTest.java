@@ -106,6 +106,7 @@ class GuidesBehindProxiesTest {
     }
 
     @Test
+    @Tag("slow")
     void aTierKeepsItsRecordsWhileTheLoadBalancerShowsAPage() throws Exception {
         startNetwork();
         reader.type("mc version enable store/events");
@@ -133,6 +134,7 @@ class GuidesBehindProxiesTest {
     }
 
     @Test
+    @Tag("slow")
     void aBackupIsWrittenThroughTheProxyAndRestored() throws Exception {
         startNetwork();
         startNode("");

@@ -54,6 +54,7 @@ class GuidesOnHostsTest {
     }
 
     @Test
+    @Tag("slow")
     void threeMachinesJoinAndSurviveTheLossOfOne() throws Exception {
         Host first = lan.add("one");
         List<PageSession> machines = terminals(first, lan.add("two"), lan.add("three"));
@@ -74,6 +75,7 @@ class GuidesOnHostsTest {
     }
 
     @Test
+    @Tag("slow")
     void threeMachinesStartFromTheirOwnFiles() throws Exception {
         List<PageSession> machines = terminals(lan.add("one"), lan.add("two"), lan.add("three"));
         Host client = lan.add("client");
@@ -118,6 +120,7 @@ class GuidesOnHostsTest {
     }
 
     @Test
+    @Tag("slow")
     void aStandbyFarAwayTakesOverAndGivesBack() throws Exception {
         var nodes = new ArrayList<HostNode>();
         for (String each : List.of("primary", "standby")) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Apache's file connector of Kafka 3.8 runs under `moldau connect`, on the bundled worker and on that of its release.
 @Tag("long")
+@Tag("slow")
 @Tag("connect")
 class OlderConnectTest {
     private static final Path OLDER = ConnectGuideTest.WORKER_JARS.resolveSibling("older-worker");

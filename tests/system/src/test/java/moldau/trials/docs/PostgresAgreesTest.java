@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// worker. PostgreSQL judges whether the copies are equal, and what a filter must count in SQL and in a condition.
 /// `-Dseed` chooses the tables.
 @Tag("long")
+@Tag("slow")
 @Tag("connect")
 class PostgresAgreesTest {
     private static final int TABLES = 30;

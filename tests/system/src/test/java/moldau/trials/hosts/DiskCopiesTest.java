@@ -80,6 +80,7 @@ class DiskCopiesTest {
     }
 
     @Test
+    @Tag("slow")
     void copiesRunOnlyAsASeparateClusterAndTheOriginalKeepsEveryRecord() throws IOException {
         List<HostNode> originals = threeNodes();
         write("kafka1", 0, 100);
@@ -121,6 +122,7 @@ class DiskCopiesTest {
 
     /// As on Debian, where a machine's own name means 127.0.1.1. Only the other nodes can tell a clone of its original.
     @Test
+    @Tag("slow")
     void clonesToWhichTheOriginalsNameMeansThemselvesAreRefusedWhicheverNodeLeads() {
         // A busy machine must not take the leader away, because a clone is then like any node of a cold start.
         List<HostNode> originals = threeNodes("controller.quorum.fetch.timeout.ms=15000\n");
@@ -148,6 +150,7 @@ class DiskCopiesTest {
 
     /// The voters remember their leader across a restart, and need its vote to elect another.
     @Test
+    @Tag("slow")
     void theFormerLeaderIsNoCopyInAColdStart() {
         List<HostNode> nodes = threeNodes("controller.quorum.fetch.timeout.ms=15000\n");
         int leader = Integer.parseInt(leader("kafka1").split(" ")[0]);
@@ -161,6 +164,7 @@ class DiskCopiesTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeMovesWhenItsOriginalIsGoneAndGivesWayIfThatReturns() {
         List<HostNode> originals = threeNodes();
         write("kafka1", 0, 100);
@@ -180,6 +184,7 @@ class DiskCopiesTest {
 
     /// As in a Deployment without a volume, whose Service leads to the old pod until the new one is ready.
     @Test
+    @Tag("slow")
     void aNewClusterOfOneNodeStartsWhileItsNameLeadsToItsPredecessor() {
         String settings =
                 OF_ONE_ROLE.formatted(1, "broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093", "kafka1");
@@ -225,6 +230,7 @@ class DiskCopiesTest {
 
     /// The quorum has no leader that could tell of the original, and Apache Kafka's controller accepts any greeting.
     @Test
+    @Tag("slow")
     void aCopyFindsAnOriginalOfApacheKafkaBehindTlsAndSasl() {
         List<Host> hosts = List.of(lan.add("kafka1"), lan.add("kafka2"), lan.add("copy1"));
         String pem = client.run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout - -addext"

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The faults of a [Lan] really happen. A fault that did nothing would let other tests pass for no reason.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class LanTest {
     private static final String ECHO = """

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// fourth, both with their defaults. The test prints the longest waits of a write. To compare them,
 /// `-Dhosts.make=APACHE` runs Apache Kafka's nodes, and `-Dhosts.hasty=true` stops a node without asking if it may.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 @Timeout(900)
 class ThreeHostsTest {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes on machines whose names or advertised addresses do not work for everybody.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class UnusualHostsTest {
     private static final String STARTED = "Kafka Server started";

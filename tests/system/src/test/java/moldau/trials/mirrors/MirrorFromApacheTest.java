@@ -44,7 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// compacts and elects leaders, transactions abort and stay open, and Moldau's node is killed.
 /// `-Dmirror.rounds=N` repeats that for longer.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
+@Tag("moldau.broker.mirror")
 class MirrorFromApacheTest {
     private static final int ROUNDS = Integer.getInteger("mirror.rounds", 2);
     private static final int KEYS = 7;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Apache Kafka's own command-line tools, each in its process, against our node.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 class ApacheToolsTest {
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /// In a random history of consumers and restarts, each lag that is reported equals a model's, or is unknown. The
 /// consumers are Apache's, and fetch ahead of what they finish. `-Dlag.seed=SEED` draws another history.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class RandomLagTest {
     private static final long SEED = Long.getLong("lag.seed", 1);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// With `-Dconsole.timed=true`, thirty pages are opened in turn and ten at once, and their times are printed. Ten
 /// trivial pages are timed too, which shows how much of that the machine and the browser take.
 @Tag("long")
+@Tag("slow")
 @Tag("browser")
 class TabsInBrowserTest {
     private static final boolean IS_TIMED = Boolean.getBoolean("console.timed");

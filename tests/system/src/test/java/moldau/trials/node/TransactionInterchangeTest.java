@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Directories go from Apache Kafka to us and back with a transaction open: its producer notices nothing.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 class TransactionInterchangeTest {
     private static final String TOPIC = "moved";

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// has counted what was sent, no less and no more.
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class AnalyticsDemoTest {
     private static final int RATE = 400;

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A metric with Kafka's name has Kafka's value: two clusters go through the same incidents, and the gauges that public
 /// alerts use are compared over JMX. `-Dgauges.home=DIRECTORY` keeps the logs of both, to read them side by side.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 @Timeout(900)
 class GaugeTwinsTest {

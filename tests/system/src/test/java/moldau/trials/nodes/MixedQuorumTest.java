@@ -44,6 +44,7 @@ class MixedQuorumTest {
     @Test
     @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}",
             disabledReason = "it takes minutes, and runs with -Ptorture")
+    @Tag("slow")
     void oneOfOursAmongTwoOfApacheWithStaticVoters() throws Exception {
         leadsInTurn(Voting.STATIC, Make.APACHE, Make.APACHE, Make.MOLDAU);
     }
@@ -51,6 +52,7 @@ class MixedQuorumTest {
     @Test
     @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}",
             disabledReason = "it takes minutes, and runs with -Ptorture")
+    @Tag("slow")
     void oneOfApacheAmongTwoOfOursFollowsAndLeads() throws Exception {
         leadsInTurn(Voting.DYNAMIC, Make.MOLDAU, Make.MOLDAU, Make.APACHE);
     }
@@ -59,6 +61,7 @@ class MixedQuorumTest {
     @Test
     @EnabledIfSystemProperty(named = "torture.rounds", matches = "[0-9]{2,}",
             disabledReason = "it takes minutes, and runs with -Ptorture")
+    @Tag("slow")
     void oneOfApacheJoinsTwoOfOursAndChangesItsAddress() throws Exception {
         try (var cluster = new ThreeVoters(dir, Voting.JOINING, Make.MOLDAU, Make.MOLDAU, Make.APACHE).start()) {
             cluster.awaitVoters(3);
@@ -75,6 +78,7 @@ class MixedQuorumTest {
 
     /// Apache's broker and controller both replay the record with which our controller prompts a handover.
     @Test
+    @Tag("slow")
     void oneOfOursHandsAPartitionOverToApache() throws Exception {
         var partition = new TopicPartition("handed", 0);
         try (var cluster = new ThreeVoters(dir, Voting.STATIC, Make.MOLDAU, Make.MOLDAU, Make.APACHE).start()) {

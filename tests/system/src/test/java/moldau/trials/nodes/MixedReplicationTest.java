@@ -26,6 +26,7 @@ class MixedReplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void withApachesControllerApacheFollowsUsAndWeFollowApache() throws Exception {
         recordsSurviveEveryLeader(Make.APACHE, Make.MOLDAU, Make.APACHE, Make.MOLDAU);
     }

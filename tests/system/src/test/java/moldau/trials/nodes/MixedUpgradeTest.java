@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// (KIP-584, KIP-858, KAFKA-16162).
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 class MixedUpgradeTest {
     private static final int PARTITIONS = 6;

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dplanted.count=200` plants more, and `-Dplanted.seed` chooses other places.
 @Tag("long")
+@Tag("slow")
 class PlantedBugsTest {
     private static final int COUNT = Integer.getInteger("planted.count", 15);
     private static final long SEED = Long.getLong("planted.seed", 1);

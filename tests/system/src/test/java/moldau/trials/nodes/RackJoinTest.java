@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A fourth broker with two log directories joins one of three racks. With two replicas, it can reach the mean.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class RackJoinTest {
     private static final String TOPIC = "orders";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Schemas are registered at three nodes at once while the leader of their topic is killed: `-Dregistry.kills=5` for
 /// more.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class RegistryOverKillsTest {
     private static final int KILLS = Integer.getInteger("registry.kills", 1);

@@ -41,6 +41,7 @@ class RotTest {
     Path dir;
 
     @Test
+    @Tag("slow")
     void aLeaderIsMendedWithWhatAnApacheFollowerHas() throws Exception {
         try (var brokers = new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.APACHE)) {
             brokers.broker(1).with("moldau.scrub.interval.ms", "1000");
@@ -62,6 +63,7 @@ class RotTest {
     }
 
     @Test
+    @Tag("slow")
     void aFollowerIsMendedWithWhatAnApacheLeaderHas() throws Exception {
         try (var brokers = new ThreeBrokers(dir, Make.APACHE, Make.MOLDAU, Make.APACHE)) {
             brokers.broker(1).with("moldau.scrub.interval.ms", "1000");

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// passwords under TLS.
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 class SecureMixedTest {
     private static final String JAAS = "org.apache.kafka.common.security.";

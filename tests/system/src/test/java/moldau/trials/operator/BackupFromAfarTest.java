@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Backups and restores that run in another region than the clusters. Simulated time counts their round trips.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class BackupFromAfarTest {
     private static final long TRIP_MS = 200;

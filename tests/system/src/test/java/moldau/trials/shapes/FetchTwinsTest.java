@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Writes a random log with overlapping transactions, and compares whole fetch responses for it: first Moldau serves
 /// the directory, and then Apache Kafka. `-Dfetches.seed=SEED` draws another log.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FetchTwinsTest {

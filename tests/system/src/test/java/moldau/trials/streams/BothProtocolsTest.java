@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 ///
 /// `-Dstreams.kills=9` kills more instances.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class BothProtocolsTest {
     private static final int KILLS = Integer.getInteger("streams.kills", 1);

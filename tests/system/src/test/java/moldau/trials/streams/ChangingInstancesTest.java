@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What queries and browsers get while instances come and go, and while the cluster does not answer.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class ChangingInstancesTest {
     @TempDir

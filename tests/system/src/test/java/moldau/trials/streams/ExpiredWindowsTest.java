@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// An instance with an empty disk restores window stores whose changelogs have five hours of expired windows.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class ExpiredWindowsTest implements StateRestoreListener {
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Another part of the program fills the heap for a moment. The process lives on, and the instance fails with that
 /// cause instead of hanging.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class FullHeapTest {
     @TempDir

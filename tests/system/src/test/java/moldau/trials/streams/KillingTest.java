@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dstreams.kills=10` kills more of them.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class KillingTest {
     private static final int KILLS = Integer.getInteger("streams.kills", 2);

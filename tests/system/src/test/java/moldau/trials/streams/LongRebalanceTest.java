@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A rebalance that waits for a member which has ended without leaving its group.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class LongRebalanceTest {
     @ParameterizedTest

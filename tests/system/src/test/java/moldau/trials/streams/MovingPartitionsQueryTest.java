@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Queries while partitions move between the threads of an instance, with both group protocols.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class MovingPartitionsQueryTest {
     private static final String STORE = "counts";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// left of its state directory and its snapshot directory leads to the fold of the changelog. It needs root for a loop
 /// device. It cuts the power twice; `-Dstreams.power.cuts=20` does it more often.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class PowerCutTest {
     private static final int CUTS = Integer.getInteger("streams.power.cuts", 2);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A word count and a session count of the DSL, stopped in the middle and gone on by the other library:
 /// the totals are exact.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class ProgramTakeoverTest {
     private static final int KEYS = 7;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// An application that replaces its thread for each bad record may do so for months.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class ReplacedThreadsTest {
     private static final int FAILURES = 5;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Costly records after cheap ones must not keep a transaction open until it expires, nor hold up other tasks.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class UnevenWorkTest {
 

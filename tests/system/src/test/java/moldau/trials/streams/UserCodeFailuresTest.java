@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Each call into the application's code throws each kind of exception, on a real node. No result may be lost or
 /// repeated, and the application must hear of the failure.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class UserCodeFailuresTest {
     private static final String ONCE = "exactly_once_v2";

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dthreads.seed=SEED` draws other schedules, and `-Dthreads.times=N` tries N times as many.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class ThreadOrdersTest {

@@ -43,7 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster with a compacted topic in remote storage, a delayed queue and `moldau.durability=fsync` goes node by node
 /// to Apache Kafka, which has no plug-in for remote storage, and back. Its only controller goes too.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
+@Tag("moldau.broker.tier")
 class ToApacheAndBackTest {
     private static final List<String> TOPICS = List.of("table", "events", "jobs");
     private static final Map<Integer, List<Integer>> SECOND_LEADS = Map.of(0, List.of(2, 1));

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "it takes minutes, and runs with -Ptorture")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("long")
+@Tag("slow")
 @Tag("torture")
 @Tag("moldau.broker.quorum")
 class ReplacementTest {

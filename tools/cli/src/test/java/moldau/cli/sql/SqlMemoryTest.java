@@ -78,6 +78,7 @@ class SqlMemoryTest {
     }
 
     @Test
+    @Tag("slow")
     void largeRecords() throws Exception {
         String body = "the pump runs at its usual speed ".repeat(9_100);
         fill("large", DOCUMENTS, i -> "{\"id\":" + i + ",\"body\":\"" + body + "\"}");
@@ -91,6 +92,7 @@ class SqlMemoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aParquetFileMayBeLargerThanDuckDbsShare() throws Exception {
         String body = "the pump runs at its usual speed ".repeat(60);
         fill("wide", 50_000, i -> "{\"id\":" + i + ",\"body\":\"" + i + body + "\"}");

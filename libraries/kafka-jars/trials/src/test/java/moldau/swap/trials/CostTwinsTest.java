@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 ///
 /// `-Dcosts.seeds=N` runs that many seeds, beginning with `-Dcosts.from=SEED`.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class CostTwinsTest {
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The applications in `src/test/frameworks` count words on our jars, and their processes end by themselves.
 /// [ThirdPartyLibrariesTest] checks that all classes of these frameworks link.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class StreamsFrameworksTest {
