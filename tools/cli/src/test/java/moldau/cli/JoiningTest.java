@@ -33,7 +33,7 @@ class JoiningTest {
     private String start(String name, String... words) throws IOException, InterruptedException {
         Path home = Files.createDirectories(folder.resolve(name));
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED",
+                "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow", "-cp", System.getProperty("java.class.path"),
                 "moldau.cli.Main", "server", "start"));
         command.addAll(List.of(words));
@@ -105,6 +105,7 @@ class JoiningTest {
 
     @Test
     @Tag("long")
+    @Tag("slow")
     void aFounderComesBackWithAnEmptiedDiskAndANodeGoesForGood() throws Exception {
         String first = start("a", "--listen", "127.0.0.1");
         String second = start("b", "--join", first);
@@ -135,6 +136,7 @@ class JoiningTest {
 
     @Test
     @Tag("long")
+    @Tag("slow")
     void aNodeThatHasLostItsWholeDirectoryGetsItsOldPlace() throws Exception {
         String first = start("a", "--listen", "127.0.0.1");
         start("b", "--join", first);

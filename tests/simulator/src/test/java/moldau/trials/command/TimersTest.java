@@ -49,6 +49,7 @@ class TimersTest {
     /// Seeds are run until every timer has fired, or all are used up.
     @Test
     @Tag("long")
+    @Tag("slow")
     void everyTimerFiresInSomeShapeOrThereIsAReason() throws Exception {
         Simulate.quiet();
         Map<Site, Integer> silent = TimerSites.all();

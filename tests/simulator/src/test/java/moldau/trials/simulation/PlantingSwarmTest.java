@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `-Dplanted.from` and `-Dplanted.seeds` choose other seeds, and more of them.
 @Tag("long")
+@Tag("slow")
 class PlantingSwarmTest {
     @Test
     void everyPromiseIsKeptWhileExceptionsArePlanted(@TempDir Path dir) throws Exception {

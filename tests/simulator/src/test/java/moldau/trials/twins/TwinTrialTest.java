@@ -19,6 +19,7 @@ class TwinTrialTest {
 
     @Test
     @Tag("long")
+    @Tag("slow")
     void fastFailoverCostsNothingThatKafkasTimeoutsKeep() {
         LogProvider.install();
         LogLevels.ofProcess().silence();

@@ -126,6 +126,7 @@ class AccessLogImportTest {
     }
 
     @Test
+    @Tag("slow")
     void anImportThatIsInterruptedAndRepeatedGivesTheCountsOfAPlainScript() throws Exception {
         Path log = generate();
         Map<String, Long> expected = countWithAwk(log);

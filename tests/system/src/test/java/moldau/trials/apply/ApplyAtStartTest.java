@@ -57,6 +57,7 @@ class ApplyAtStartTest {
     }
 
     @Test
+    @Tag("slow")
     void threeNodesApplyOneFileAndARestartDeletesNothing() throws Exception {
         start(1, FILE);
         // This producer asks for the topic while the first broker waits for the others, and must not create it.

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Which commit a change is compared with. `ChoiceTest` has what follows from the changed files.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class DuePartsTest {
     private static final String CHOICE = "tests/system/src/test/java/moldau/trials/choice/";

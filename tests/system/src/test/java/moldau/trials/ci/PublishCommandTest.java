@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class PublishCommandTest {
     @Test

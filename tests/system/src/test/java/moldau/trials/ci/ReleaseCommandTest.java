@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class ReleaseCommandTest {
     private ScratchClone clone;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The image's entry point in a root of its own, with the volumes and variables of other images. In place of the node,
 /// it starts a script that prints what the node would be given. `dist/trials/engine.sh` starts real nodes.
 @Tag("long")
+@Tag("slow")
 class ContainerStartTest {
     private static final Path IMAGE = Path.of("../../dist/image").toAbsolutePath();
     private static final String OF_APACHE = "KAFKA_PROCESS_ROLES=broker";

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dconsole.records=N` sets the number of records, and `SCREENSHOTS=DIRECTORY` keeps pictures of the pages.
 @Tag("long")
+@Tag("slow")
 @Tag("browser")
 class ConsoleForApacheTest {
     private static final int RECORDS = Integer.getInteger("console.records", 100_000);

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// In the endurance run, with `-Dreaders=1000 -Dreaders.seconds=20 -Dreaders.full=true`, it also waits until a reader
 /// that does read is served among the others.
 @Tag("long")
+@Tag("slow")
 @Timeout(600)
 class SlowReadersTest {
     private static final int READERS = Integer.getInteger("readers", 120);

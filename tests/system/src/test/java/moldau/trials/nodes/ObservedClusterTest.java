@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What three nodes say about their clients and their groups' lag: in commands, on pages and in metrics. The later
 /// tests take rights and nodes away, so they run in order.
 @Tag("long")
+@Tag("slow")
 @Tag("browser")
 @Timeout(420)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

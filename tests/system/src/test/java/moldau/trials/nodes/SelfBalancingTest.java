@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Real processes balance and heal under load, without a command. One of the brokers is Apache Kafka's.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class SelfBalancingTest {
     @TempDir

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// that must equal a model. In two of three seeds, a tool enforces its topic settings meanwhile, as Strimzi and
 /// Terraform do.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 @Tag("moldau.broker.mirror")
 class RandomOperatorTest {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Under exactly-once each record counts once although the broker is killed in the middle: with our Streams and
 /// with Apache Kafka's.
 @Tag("long")
+@Tag("slow")
 @Tag("libraries")
 class OnceOverKillsTest {
     private static final int KEYS = 10;

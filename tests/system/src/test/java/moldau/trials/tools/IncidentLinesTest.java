@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// During incidents, Kafka's scripts print what Apache's print. Both look at the same cluster, one after the other.
 @Tag("long")
+@Tag("slow")
 @Tag("services")
 class IncidentLinesTest {
     private static final List<String> FILTERS = List.of("--under-replicated-partitions", "--unavailable-partitions",
