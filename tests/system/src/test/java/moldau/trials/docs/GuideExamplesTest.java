@@ -29,6 +29,8 @@ class GuideExamplesTest {
     @BeforeEach
     void openTerminal() throws Exception {
         reader = new PageSession(home);
+        // These processes end before the optimizing compiler would pay.
+        reader.export("KAFKA_OPTS", "-XX:TieredStopAtLevel=1");
     }
 
     @AfterEach

@@ -43,6 +43,8 @@ class ReferenceExamplesTest {
     @BeforeEach
     void startNode() throws Exception {
         reader = new PageSession(home);
+        // These processes end before the optimizing compiler would pay.
+        reader.export("KAFKA_OPTS", "-XX:TieredStopAtLevel=1");
         reader.type("./moldau");
     }
 
@@ -67,6 +69,7 @@ class ReferenceExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void streamsRecoversAnswersCopiesAndHandsOver() throws Exception {
         follow("docs/reference/streams.md");
 
