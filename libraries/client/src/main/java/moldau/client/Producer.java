@@ -1,24 +1,12 @@
 package moldau.client;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import moldau.base.Internal;
-import moldau.base.World;
-import moldau.base.settings.Settings;
 import moldau.client.common.Cluster;
-import moldau.client.config.ProducerSettings;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.client.engine.producer.FutureReceipt;
-import moldau.client.engine.producer.ProducerEngine;
-import moldau.client.engine.producer.ProducerMetrics;
-import moldau.client.engine.producer.SendObserver;
-import moldau.client.engine.producer.SharedReceipt;
-import moldau.client.engine.producer.TransactionFailure;
-import moldau.wire.Errors;
+import moldau.client.engine.producer.PlainProducer;
 
 /// Sends records as bytes. A producer is thread-safe. Share one in the whole process, so that records form larger
 /// batches.
@@ -28,40 +16,16 @@ import moldau.wire.Errors;
 ///     producer.send(Event.of("clicks", key, value)).thenAccept(sent -> ...);
 /// }
 /// ```
-public final class Producer implements AutoCloseable {
-    private final ProducerEngine engine;
-
-    private Producer(ProducerEngine engine) {
-        this.engine = engine;
-    }
+public abstract class Producer implements AutoCloseable {
+    /// Only Moldau extends this class. Programs call [#open].
+    protected Producer() {}
 
     /// Opens a producer.
     ///
     /// @param settings see [moldau.client.producer.ProducerConfig]
     /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Producer open(Map<String, String> settings) {
-        return open(null, settings);
-    }
-
-    /// Opens a producer on the first event loop of the caller's [World], such as a simulated one.
-    ///
-    /// @hidden Programs should use [#open(Map)].
-    @Internal
-    public static Producer open(World lent, Map<String, String> settings) {
-        Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
-        return new Producer(ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, SendObserver.NOBODY));
-    }
-
-    /// Opens a producer in the caller's [World] that records metrics, and waits up to `max.block.ms` for brokers that
-    /// refuse connections. Streams uses this.
-    ///
-    /// @hidden Programs should use [#open(Map)].
-    @Internal
-    public static Producer open(World lent, Map<String, String> settings, ProducerMetrics metrics) {
-        Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
-        ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.STREAMS, lent, checked, metrics);
-        metrics.watch(engine, checked.get(ProducerSettings.BUFFER_MEMORY));
-        return new Producer(engine);
+        return PlainProducer.open(null, settings);
     }
 
     /// Queues a record. You may reuse its arrays when this method returns. It blocks for up to `max.block.ms` while the
@@ -69,68 +33,29 @@ public final class Producer implements AutoCloseable {
     ///
     /// @return a future of the record's position, which fails with [Refused] or [Unreachable]. It completes on the
     ///     producer's event loop, so its actions must not block.
-    public CompletableFuture<Sent> send(Event event) {
-        var receipt = new FutureReceipt();
-        send(event, receipt);
-        return receipt.sent();
-    }
+    public abstract CompletableFuture<Sent> send(Event event);
 
     /// Queues a record without creating a future. If the record is rejected at once, `receipt` is called on this
     /// thread.
-    public void send(Event event, Receipt receipt) {
-        long turn;
-        try {
-            turn = engine.admit();
-        } catch (TransactionFailure failed) {
-            SharedReceipt.single(receipt, event).refused(failed.why());
-            return;
-        }
-        RuntimeException why;
-        try {
-            if (engine.append(turn, event, receipt, 0)) return;
-            why = new Unreachable(engine.noRoom());
-        } catch (Refused | Unreachable e) {
-            why = e;
-        } catch (TransactionFailure failed) {
-            why = failed.why();
-        } catch (Throwable thrown) {
-            engine.withdrawn(turn);
-            throw thrown;
-        }
-        engine.failed(turn, why);
-        SharedReceipt.single(receipt, event).refused(why);
-    }
+    public abstract void send(Event event, Receipt receipt);
 
     /// Fences all earlier producers with the same `transactional.id`, and aborts their open transaction. Call it before
     /// the first send. You can call it again to abort the current transaction and start over. A transaction begins with
     /// the first record after this call or after a commit.
-    public void initTransactions() {
-        transact(engine.transactions()::init);
-    }
+    public abstract void initTransactions();
 
     /// Adds a group's offsets to the transaction. They are committed only if the transaction is.
     ///
     /// @throws Refused if the consumer is no longer a member of its group
-    public void sendOffsetsToTransaction(
-            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
-        transact(() -> engine.transactions().sendOffsets(offsets, groupMetadata));
-    }
+    public abstract void sendOffsetsToTransaction(
+            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata);
 
     /// As [#sendOffsetsToTransaction], for a consumer whose group is rebalancing.
     ///
     /// @return false if the consumer's generation has ended. The transaction then stays open: poll the consumer, and
     ///     send the offsets again if it has kept its partitions. Abort the transaction if it has lost them.
-    public boolean offerOffsetsToTransaction(
-            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
-        try {
-            engine.transactions().offerOffsets(offsets, groupMetadata);
-            return true;
-        } catch (TransactionFailure failed) {
-            boolean hasEnded = failed.why() instanceof Refused refused && refused.code() == Errors.ILLEGAL_GENERATION;
-            if (!hasEnded || failed.isEarlier()) throw failed.why();
-            return false;
-        }
-    }
+    public abstract boolean offerOffsetsToTransaction(
+            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata);
 
     /// Waits until all records are written, and commits the transaction.
     ///
@@ -138,76 +63,42 @@ public final class Producer implements AutoCloseable {
     ///     [#initTransactions] if the abort is refused too.
     /// @throws Unreachable if the result is unknown after `max.block.ms`. Call this method again, and not
     ///     [#abortTransaction].
-    public void commitTransaction() {
-        var transactions = engine.transactions();
-        if (!engine.isInCallback()) flush();
-        transact(transactions::commit);
-    }
+    public abstract void commitTransaction();
 
     /// Aborts the transaction, so that `read_committed` consumers never see its records. The next transaction can then
     /// begin.
-    public void abortTransaction() {
-        transact(engine.transactions()::abort);
-    }
-
-    private static void transact(Runnable call) {
-        try {
-            call.run();
-        } catch (TransactionFailure failed) {
-            throw failed.why();
-        }
-    }
+    public abstract void abortTransaction();
 
     /// Fetches a topic's metadata, so that [#send] does not have to wait for it. Any thread may call this.
     ///
     /// @return a future that completes when a broker has responded, even with an error, and fails with [Unreachable]
-    public CompletableFuture<Void> learn(String topic) {
-        return engine.leaders().refresh(List.of(topic));
-    }
+    public abstract CompletableFuture<Void> learn(String topic);
 
     /// Returns whether the topic's metadata is cached, so that [#send] does not wait for it.
-    public boolean knows(String topic) {
-        return engine.topics().known(topic, Event.ANY) != null;
-    }
+    public abstract boolean knows(String topic);
 
     /// Returns a topic's number of partitions. It blocks for up to `max.block.ms` if that is not known yet.
-    public int partitions(String topic) {
-        return engine.topics().await(topic, Event.ANY).partitions();
-    }
+    public abstract int partitions(String topic);
 
     /// Returns the leaders and replicas of a topic. It blocks as [#partitions] does.
-    public Cluster cluster(String topic) {
-        return engine.topics().cluster(topic);
-    }
+    public abstract Cluster cluster(String topic);
 
     /// Returns the same as [#cluster], from a cache that is refreshed only after a change. It is cheap enough to call
     /// for every record.
-    public Cluster clusterKnown(String topic) {
-        return engine.topics().clusterKnown(topic);
-    }
+    public abstract Cluster clusterKnown(String topic);
 
     /// Returns a message that says why the oldest queued records are not written yet, or an empty string if none are
     /// waiting.
-    public String waitingFor() {
-        return engine.waitingFor();
-    }
+    public abstract String waitingFor();
 
     /// Whether an error on the producer's own thread has made it unusable for good. Close it then, and open another.
-    public boolean hasFailed() {
-        return engine.links().failure().hasHappened();
-    }
+    public abstract boolean hasFailed();
 
     /// Waits until every queued record is written or has failed.
-    public void flush() {
-        if (engine.isInCallback()) throw new IllegalStateException("flush() in a callback would wait for itself");
-        engine.flush().join();
-        engine.links().failure().check();
-    }
+    public abstract void flush();
 
     /// Sends the queued records without waiting for `linger.ms`. It does not wait for responses.
-    public void sendNow() {
-        engine.sendNow();
-    }
+    public abstract void sendNow();
 
     /// Flushes, aborts an open transaction, and releases the producer's resources.
     @Override
@@ -217,7 +108,5 @@ public final class Producer implements AutoCloseable {
 
     /// Closes the producer, and fails the records that are not written within `timeout`. On the producer's own event
     /// loop, it does not wait. If several threads call it, each waits, and the timeout that ends first counts.
-    public void close(Duration timeout) {
-        engine.close(TimeUnit.MILLISECONDS.convert(timeout));
-    }
+    public abstract void close(Duration timeout);
 }

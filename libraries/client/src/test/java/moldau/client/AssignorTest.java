@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import moldau.client.engine.group.Assignor;
 import moldau.client.engine.group.GroupBytes;
 import moldau.client.engine.group.PlainAssignors;
 import org.junit.jupiter.api.Test;

@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.os.LibraryWorld;
 import moldau.client.common.KafkaException;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.producer.PlainProducer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +73,7 @@ class ClientFailureTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void aPollEndsWithTheCause(String protocol) throws IOException {
-        try (var consumer = Consumer.open(world, settings("group.id", "g", "group.protocol", protocol))) {
+        try (var consumer = PlainConsumer.open(world, settings("group.id", "g", "group.protocol", protocol))) {
             consumer.subscribe(List.of("t"));
             failDuring(() -> consumer.poll(Duration.ofDays(1)));
             assertSame(cause, assertThrows(KafkaException.class, () -> consumer.poll(Duration.ZERO)).getCause());
@@ -81,14 +83,14 @@ class ClientFailureTest {
 
     @Test
     void aCommitEndsWithTheCause() throws IOException {
-        try (var consumer = Consumer.open(world, settings("group.id", "g"))) {
+        try (var consumer = PlainConsumer.open(world, settings("group.id", "g"))) {
             failDuring(() -> consumer.commitSync(Map.of(new TopicPartition("t", 0), 1L)));
         }
     }
 
     @Test
     void aWaitForMetadataEndsWithTheCause() throws IOException {
-        try (var producer = Producer.open(world, settings())) {
+        try (var producer = PlainProducer.open(world, settings())) {
             failDuring(() -> producer.cluster("t"));
             assertSame(cause, assertThrows(KafkaException.class, producer::flush).getCause());
         }
@@ -96,7 +98,7 @@ class ClientFailureTest {
 
     @Test
     void aWaitForATransactionEndsWithTheCause() throws IOException {
-        try (var producer = Producer.open(world, settings("transactional.id", "x"))) {
+        try (var producer = PlainProducer.open(world, settings("transactional.id", "x"))) {
             failDuring(producer::initTransactions);
         }
     }

@@ -19,6 +19,8 @@ import java.util.function.BooleanSupplier;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.consumer.Shape;
 import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.HeartbeatRequest;
@@ -47,7 +49,7 @@ class ConsumerInGroupTest {
         var settings = new HashMap<>(Map.of("bootstrap.servers", "first:9092", "group.id", "g",
                 "group.protocol", protocol, "enable.auto.commit", "false", "max.poll.interval.ms", "60000"));
         for (int i = 0; i < more.length; i += 2) settings.put(more[i], more[i + 1]);
-        consumer = Consumer.open(universe.host("consumer").boot(1), settings, shape, List.of());
+        consumer = PlainConsumer.open(universe.host("consumer").boot(1), settings, shape, List.of());
     }
 
     private void subscribe() {

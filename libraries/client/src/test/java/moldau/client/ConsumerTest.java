@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
@@ -36,7 +37,7 @@ class ConsumerTest {
             builder.append(1, null, "v".getBytes(UTF_8));
             topic.batch = builder.build(Head.DEFAULT);
         }
-        consumer = Consumer.open(universe.host("consumer").boot(1), Map.of(
+        consumer = PlainConsumer.open(universe.host("consumer").boot(1), Map.of(
                 "bootstrap.servers", topic.leader.endpoint().toString(), "client.rack", "b",
                 "metadata.max.age.ms", "5000"));
         consumer.assign(List.of(FIRST));
@@ -118,7 +119,7 @@ class ConsumerTest {
 
     @Test
     void withoutAPolicyTheProgramSaysWhereToBeginBeforeItPolls() {
-        var strict = Consumer.open(universe.host("strict").boot(1), Map.of(
+        var strict = PlainConsumer.open(universe.host("strict").boot(1), Map.of(
                 "bootstrap.servers", topic.leader.endpoint().toString(), "auto.offset.reset", "none"));
         strict.assign(List.of(FIRST));
         for (int i = 0; i < 2; i++) assertThrows(Refused.class, () -> strict.poll(Duration.ZERO));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.share.ShareWorker;
 import moldau.wire.message.Api;
 import moldau.wire.message.MetadataRequest;
@@ -68,7 +69,7 @@ class ExpiringAuthenticationTest {
     @Test
     void aConnectionThatIsNeverIdleLosesNoRequest() {
         group.first.sessionMs = 100;
-        var links = Consumer.open(universe.host("client").boot(1), settings()).admin().links();
+        var links = PlainConsumer.open(universe.host("client").boot(1), settings()).admin().links();
         var answers = new ArrayList<CompletableFuture<Response>>();
 
         for (int i = 0; i < 5_000; i++) {
@@ -84,7 +85,7 @@ class ExpiringAuthenticationTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void failuresDoNotPileUpBetweenPolls(String protocol) {
-        var consumer = Consumer.open(universe.host("consumer").boot(1),
+        var consumer = PlainConsumer.open(universe.host("consumer").boot(1),
                 settings("group.protocol", protocol, "enable.auto.commit", "false"));
         consumer.subscribe(List.of("t"));
         assertEquals(0, failedPolls(consumer, 100, 100));

@@ -6,6 +6,8 @@ import moldau.base.sim.Decoder;
 import moldau.base.sim.Decoders;
 import moldau.client.engine.consumer.FetchedBatches;
 import moldau.client.engine.consumer.HandedOut;
+import moldau.client.engine.consumer.Shape;
+import moldau.client.engine.group.Assignor;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;

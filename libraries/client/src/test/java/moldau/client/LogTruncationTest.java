@@ -17,6 +17,7 @@ import moldau.base.sim.Weather;
 import moldau.client.consumer.LogTruncationException;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.BatchBuilder;
@@ -194,7 +195,7 @@ class LogTruncationTest {
     }
 
     private void open(String policy) {
-        consumer = Consumer.open(universe.host("consumer").boot(1), Map.of(
+        consumer = PlainConsumer.open(universe.host("consumer").boot(1), Map.of(
                 "bootstrap.servers", "leader:9092", "auto.offset.reset", policy, "max.poll.records", "1"));
         consumer.assign(List.of(PARTITION));
     }

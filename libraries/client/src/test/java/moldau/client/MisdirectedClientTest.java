@@ -14,6 +14,7 @@ import moldau.base.World;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.conversation.Addressee;
@@ -77,7 +78,7 @@ class MisdirectedClientTest {
 
     private Future<?> write() {
         settings.put("enable.idempotence", "false");
-        return Producer.open(world, settings).send(Event.of("t", null, new byte[1]));
+        return PlainProducer.open(world, settings).send(Event.of("t", null, new byte[1]));
     }
 
     private static String whoAnswers(ClusterAdmin admin, int broker) {

@@ -20,6 +20,7 @@ import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.config.ProducerSettings;
 import moldau.client.engine.producer.FutureReceipt;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.engine.producer.ProducerEngine;
 import moldau.client.engine.producer.SendObserver;
 import moldau.client.engine.producer.SharedReceipt;
@@ -38,7 +39,7 @@ class ProducerTest {
     private Producer open(String... settings) {
         var all = new HashMap<String, String>(Map.of("bootstrap.servers", topic.leader.endpoint().toString()));
         for (int i = 0; i < settings.length; i += 2) all.put(settings[i], settings[i + 1]);
-        Producer producer = Producer.open(world, all);
+        Producer producer = PlainProducer.open(world, all);
         producer.learn("t");
         assertTrue(universe.runUntil(() -> producer.knows("t"), 10 * SECOND));
         return producer;

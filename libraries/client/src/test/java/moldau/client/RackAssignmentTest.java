@@ -13,11 +13,13 @@ import java.util.Random;
 import java.util.Set;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
-import moldau.client.Assignor.Member;
 import moldau.client.common.Node;
 import moldau.client.common.PartitionInfo;
 import moldau.client.consumer.ConsumerPartitionAssignor.Subscription;
 import moldau.client.consumer.RangeAssignor;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.group.Assignor;
+import moldau.client.engine.group.Assignor.Member;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
@@ -149,7 +151,7 @@ class RackAssignmentTest {
     void aLeaderSharesOutAnewWhenReplicasMoveButNotWhenABrokerIsAway() {
         var universe = new Universe(9, Weather.CALM);
         new ScriptedBroker(universe, "first", this::answer);
-        var consumer = Consumer.open(universe.host("consumer").boot(1), Map.of("bootstrap.servers", "first:9092",
+        var consumer = PlainConsumer.open(universe.host("consumer").boot(1), Map.of("bootstrap.servers", "first:9092",
                 "group.id", "g", "enable.auto.commit", "false", "client.rack", "b", "metadata.max.age.ms", "1000"));
         consumer.subscribe(List.of("t"));
         Runnable poll = () -> {

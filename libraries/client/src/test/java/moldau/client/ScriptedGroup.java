@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.Universe;
+import moldau.client.engine.group.Assignor;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;

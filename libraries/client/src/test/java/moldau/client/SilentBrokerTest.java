@@ -24,6 +24,8 @@ import moldau.client.config.AdminSettings;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.engine.share.ShareWorker;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.Links;
@@ -74,7 +76,7 @@ class SilentBrokerTest {
     }
 
     private void openProducer(String... more) {
-        producer = Producer.open(universe.host("producer").boot(1), settings(more));
+        producer = PlainProducer.open(universe.host("producer").boot(1), settings(more));
         assertTrue(universe.runUntil(producer.learn("t")::isDone, SECOND));
         assertTrue(universe.runUntil(send()::isDone, SECOND));
     }
@@ -91,7 +93,7 @@ class SilentBrokerTest {
     }
 
     private void openConsumer(String... more) {
-        consumer = Consumer.open(universe.host("consumer").boot(1), settings(more));
+        consumer = PlainConsumer.open(universe.host("consumer").boot(1), settings(more));
     }
 
     private void poll() {

@@ -9,6 +9,7 @@ import moldau.base.World;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -84,7 +85,7 @@ class StaleMetadataTest {
     @Test
     void aProducerWithoutAcknowledgementsLooksForTheLeaderWhenItsConnectionIsClosed() {
         var topic = new ScriptedTopic(universe);
-        Producer producer = Producer.open(world, Map.of("bootstrap.servers", "leader:9092", "acks", "0"));
+        Producer producer = PlainProducer.open(world, Map.of("bootstrap.servers", "leader:9092", "acks", "0"));
         producer.send(Event.of("t", null, new byte[1]));
         universe.run(SECOND);
         topic.leaderId = 2;
@@ -103,13 +104,13 @@ class StaleMetadataTest {
     void aPartitionerIsNotShownANewTopicWithoutPartitions() {
         lagging = 1;
 
-        assertEquals(1, Producer.open(world, settings).clusterKnown("t").partitionsForTopic("t").size());
+        assertEquals(1, PlainProducer.open(world, settings).clusterKnown("t").partitionsForTopic("t").size());
     }
 
     @Test
     void aProducerWaitsForThePartitionsOfATopicNoLongerThanItMayBlock() {
         lagging = Integer.MAX_VALUE;
-        Producer producer = Producer.open(world, settings);
+        Producer producer = PlainProducer.open(world, settings);
 
         Refused refused = assertThrows(Refused.class, () -> producer.clusterKnown("t"));
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class ThrottledProducerTest {
     private void open(Map<String, String> more) {
         var settings = new HashMap<>(more);
         settings.putAll(Map.of("bootstrap.servers", topic.leader.endpoint().toString(), "linger.ms", "0"));
-        producer = Producer.open(universe.host("producer").boot(1), settings);
+        producer = PlainProducer.open(universe.host("producer").boot(1), settings);
         assertTrue(universe.runUntil(producer.learn("t")::isDone, SECOND));
         assertTrue(universe.runUntil(send("first")::isDone, SECOND));
         universe.run(SECOND);

@@ -115,7 +115,7 @@ public class TopologyTestDriver implements Closeable {
         StreamsConfig streamsConfig = new StreamsConfig(settings);
         directory = new File(streamsConfig.getString(StreamsConfig.STATE_DIR_CONFIG),
                 streamsConfig.getString(StreamsConfig.APPLICATION_ID_CONFIG));
-        TopologyPlan plan = topology.blueprint().plan(streamsConfig, Set.of());
+        TopologyPlan plan = topology.draft().plan(streamsConfig, Set.of());
         sub = plan.united();
         SubTopology global = plan.globals();
         globalTopics = global.sourceTopics();

@@ -83,7 +83,7 @@ class BuildingTest {
     }
 
     private Set<String> topics(Topology topology) {
-        SubTopology all = topology.blueprint().plan(config(), Set.of()).united();
+        SubTopology all = topology.draft().plan(config(), Set.of()).united();
         Set<String> topics = new TreeSet<>(all.repartitionTopics().keySet());
         all.changelogs().values().forEach(changelog -> topics.add(changelog.name()));
         return topics;
@@ -98,7 +98,7 @@ class BuildingTest {
         assertEquals(5, left.size(), left.toString());
         for (String topic : left) {
             StreamsException refusal = assertThrows(StreamsException.class,
-                    () -> today.blueprint().checkStateIsFound(config(), Set.of(topic)), topic);
+                    () -> today.draft().checkStateIsFound(config(), Set.of(topic)), topic);
             assertTrue(refusal.getMessage().contains("-D" + NAMES + "=first-release"), refusal.getMessage());
         }
     }
@@ -106,7 +106,7 @@ class BuildingTest {
     @Test
     void stateIsLeftBehindOnlyIfSomebodySaysSoOrThereIsNewer() throws IOException {
         String former = "app-" + OLD_COUNT + "-changelog";
-        TopologyDraft today = counting(builder()).blueprint();
+        TopologyDraft today = counting(builder()).draft();
 
         today.checkStateIsFound(config(), Set.of("in"));
         today.checkStateIsFound(config(), Set.of(former, "app-" + NEW_COUNT + "-changelog"));
@@ -123,7 +123,7 @@ class BuildingTest {
         StreamsBuilder builder = builder();
         builder.table("a", Materialized.as("a")).join(
                 builder.table("b", Materialized.as("b")), (one, _) -> one, Materialized.with(null, null));
-        TopologyDraft today = builder.build().blueprint();
+        TopologyDraft today = builder.build().draft();
 
         today.checkStateIsFound(config(), Set.of("a", "b"));
         assertThrows(StreamsException.class, () -> today.checkStateIsFound(config(), Set.of("app-a-changelog")));
@@ -217,7 +217,7 @@ class BuildingTest {
         StreamsBuilder builder = builder();
         builder.stream("in").groupByKey().windowedBy(UnlimitedWindows.of()).count(Materialized.as("all"));
 
-        SubTopology sub = builder.build().blueprint().plan(config(), Set.of()).united();
+        SubTopology sub = builder.build().draft().plan(config(), Set.of()).united();
         assertEquals(String.valueOf(Long.MAX_VALUE), sub.changelogs().get("all").settings(1000).get("retention.ms"));
     }
 

@@ -7,13 +7,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import moldau.client.Murmur2;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.common.utils.Time;
+import moldau.client.engine.producer.Murmur2;
 import moldau.streams.CloseOptions.GroupMembershipOperation;
 import moldau.streams.engine.run.Engine;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler;
@@ -144,7 +144,7 @@ public class KafkaStreams implements AutoCloseable {
 
     private KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier supplier, Time time) {
         this.engine = new Engine(
-                config, topology, Objects.requireNonNull(supplier, "clientSupplier"), time::milliseconds);
+                config, topology.draft(), Objects.requireNonNull(supplier, "clientSupplier"), time::milliseconds);
     }
 
     public State state() {

@@ -33,7 +33,7 @@ public class StreamsBuilder {
 
     public StreamsBuilder() {
         this.topology = new Topology();
-        this.program = new DslBuilder(topology.blueprint(), Topology::checkNew);
+        this.program = new DslBuilder(topology.draft(), Topology::checkNew);
     }
 
     /// Creates a builder.
@@ -42,7 +42,7 @@ public class StreamsBuilder {
     @SuppressWarnings("this-escape")
     public StreamsBuilder(TopologyConfig topologyConfigs) {
         this.topology = newTopology(topologyConfigs);
-        this.program = new DslBuilder(topology.blueprint(), Topology::checkNew);
+        this.program = new DslBuilder(topology.draft(), Topology::checkNew);
     }
 
     /// Creates the empty topology. The constructor calls this, and a subclass can return its own type.

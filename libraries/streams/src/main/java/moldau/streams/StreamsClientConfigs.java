@@ -10,6 +10,7 @@ import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
 import moldau.client.consumer.ConsumerConfig;
 import moldau.client.producer.ProducerConfig;
+import moldau.streams.engine.config.StreamsSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package moldau.streams;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,8 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import moldau.base.Internal;
 import moldau.base.settings.Settings;
 import moldau.client.common.Configurable;
 import moldau.client.common.IsolationLevel;
@@ -17,10 +14,11 @@ import moldau.client.common.config.AbstractConfig;
 import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.NamedClass;
-import moldau.client.common.config.TableDefinitions;
 import moldau.client.common.serialization.Serde;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.ProducerSettings;
+import moldau.client.config.TableDefinitions;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.dsl.StoreSettings;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
@@ -31,7 +29,7 @@ import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The names of an application's settings, and a validated set of values. [StreamsSettings] has their meanings,
+/// The names of an application's settings, and a validated set of values. The reference of settings has their meanings,
 /// defaults and limits.
 public class StreamsConfig extends AbstractConfig {
     @Deprecated
@@ -260,14 +258,7 @@ public class StreamsConfig extends AbstractConfig {
     @SuppressWarnings("this-escape")
     protected StreamsConfig(Map<?, ?> props, boolean doLog) {
         super(DEFINITION, props, doLog);
-        Map<String, String> texts = new HashMap<>();
-        super.originals().forEach((key, value) -> {
-            if (value != null) texts.put(key, text(value));
-        });
-        settings = switch (Settings.parse(StreamsSettings.TABLE, texts)) {
-            case Settings.Parsed.Good(Settings good) -> good;
-            case Settings.Parsed.Bad bad -> throw new ConfigException(bad.message());
-        };
+        settings = StreamsSettings.parse(super.originals());
         for (Settings.Unknown unknown : settings.unknown()) {
             if (doLog && !belongsToOthers(unknown.key())) LOG.warn("{}", unknown);
         }
@@ -289,15 +280,6 @@ public class StreamsConfig extends AbstractConfig {
             changed.put(COMMIT_INTERVAL_MS_CONFIG, EXACTLY_ONCE_COMMIT_INTERVAL_MS);
         }
         return changed;
-    }
-
-    private static String text(Object value) {
-        return switch (value) {
-            case Class<?> type -> type.getName();
-            case Collection<?> items ->
-                    items.stream().map(StreamsConfig::text).collect(Collectors.joining(","));
-            default -> value.toString();
-        };
     }
 
     private static boolean belongsToOthers(String key) {
@@ -350,50 +332,6 @@ public class StreamsConfig extends AbstractConfig {
                     "it must be 'all', 'none', or a list of " + new TreeSet<>(all));
         }
         return Set.copyOf(asked);
-    }
-
-    /// Returns the typed values, which you look up with the constants of [StreamsSettings].
-    ///
-    /// @hidden Programs should use [#values()].
-    @Internal
-    public Settings settings() {
-        return settings;
-    }
-
-    // These seven were released as members of this class, and stay that.
-    @Override
-    public Map<String, Object> originals() {
-        return super.originals();
-    }
-
-    @Override
-    public Map<String, Object> originalsWithPrefix(String prefix) {
-        return super.originalsWithPrefix(prefix);
-    }
-
-    @Override
-    public String getString(String key) {
-        return super.getString(key);
-    }
-
-    @Override
-    public Integer getInt(String key) {
-        return super.getInt(key);
-    }
-
-    @Override
-    public Long getLong(String key) {
-        return super.getLong(key);
-    }
-
-    @Override
-    public Boolean getBoolean(String key) {
-        return super.getBoolean(key);
-    }
-
-    @Override
-    public List<String> getList(String key) {
-        return super.getList(key);
     }
 
     /// Returns the settings that processors and stores see: the given values, and the defaults of all others.

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import moldau.base.Internal;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.engine.topology.BuildSettings;
+import moldau.streams.engine.topology.TopologyDraft;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StreamPartitioner;
@@ -15,7 +15,6 @@ import moldau.streams.processor.TimestampExtractor;
 import moldau.streams.processor.TopicNameExtractor;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.StoreBuilder;
-import moldau.streams.topology.Blueprint;
 
 /// A graph of sources, processors and sinks. You can assemble it node by node, or let `StreamsBuilder` build it from
 /// the DSL.
@@ -41,30 +40,27 @@ public class Topology {
         }
     }
 
-    private final Blueprint blueprint;
+    private final TopologyDraft draft;
 
     public Topology() {
-        this(new Blueprint(BuildSettings.none()));
+        this(new TopologyDraft(BuildSettings.none()));
     }
 
     /// Creates an empty topology.
     ///
     /// @param topologyConfigs the settings that apply while the topology is built
     public Topology(TopologyConfig topologyConfigs) {
-        this(new Blueprint(BuildSettings.of(Objects.requireNonNull(topologyConfigs,
+        this(new TopologyDraft(BuildSettings.of(Objects.requireNonNull(topologyConfigs,
                 "topologyConfigs is null"))));
     }
 
-    private Topology(Blueprint blueprint) {
-        this.blueprint = blueprint;
+    private Topology(TopologyDraft draft) {
+        this.draft = draft;
     }
 
     /// Returns the internal form of the topology, which the library runs.
-    ///
-    /// @hidden Programs should use [#describe()].
-    @Internal
-    public Blueprint blueprint() {
-        return blueprint;
+    TopologyDraft draft() {
+        return draft;
     }
 
     /// Adds a source that reads topics with the application's default serdes.
@@ -194,13 +190,13 @@ public class Topology {
     }
 
     private Topology source(String name, TopologyNode.Reading reading, String... topics) {
-        blueprint.add(new TopologyNode.Source(name, List.of(topics), null, reading));
+        draft.add(new TopologyNode.Source(name, List.of(topics), null, reading));
         return this;
     }
 
     private Topology source(String name, TopologyNode.Reading reading, Pattern pattern) {
         Objects.requireNonNull(pattern, "topicPattern is null");
-        blueprint.add(new TopologyNode.Source(name, List.of(), pattern, reading));
+        draft.add(new TopologyNode.Source(name, List.of(), pattern, reading));
         return this;
     }
 
@@ -260,7 +256,7 @@ public class Topology {
     private Topology sink(String name, TopicNameExtractor<?, ?> topics, TopologyNode.Writing writing,
             String... parentNames) {
         Objects.requireNonNull(topics, "topicExtractor is null");
-        blueprint.add(new TopologyNode.Sink(name, topics, writing, List.of(parentNames)));
+        draft.add(new TopologyNode.Sink(name, topics, writing, List.of(parentNames)));
         return this;
     }
 
@@ -269,7 +265,7 @@ public class Topology {
             ProcessorSupplier<KIn, VIn, KOut, VOut> processorSupplier, String... parentNames) {
         Objects.requireNonNull(processorSupplier, "processor supplier is null");
         checkNew(processorSupplier);
-        blueprint.add(new TopologyNode.Worker(name, processorSupplier, List.of(parentNames)));
+        draft.add(new TopologyNode.Worker(name, processorSupplier, List.of(parentNames)));
         return this;
     }
 
@@ -284,7 +280,7 @@ public class Topology {
     /// Adds a store, and connects it to these processors.
     public <S extends StateStore> Topology addStateStore(
             StoreBuilder<S> storeBuilder, String... processorNames) {
-        blueprint.addStateStore(storeBuilder, processorNames);
+        draft.addStateStore(storeBuilder, processorNames);
         return this;
     }
 
@@ -306,9 +302,9 @@ public class Topology {
         checkNew(processorSupplier);
         source(sourceName, new TopologyNode.Reading(moldau.streams.AutoOffsetReset.earliest(), timestampExtractor,
                 keyDeserializer, valueDeserializer), topic);
-        blueprint.add(new TopologyNode.Worker(processorName, processorSupplier, List.of(sourceName)));
-        blueprint.addStateStore(storeBuilder, processorName);
-        blueprint.sourceTopicAsChangelog(storeBuilder.name(), topic);
+        draft.add(new TopologyNode.Worker(processorName, processorSupplier, List.of(sourceName)));
+        draft.addStateStore(storeBuilder, processorName);
+        draft.sourceTopicAsChangelog(storeBuilder.name(), topic);
         return this;
     }
 
@@ -327,7 +323,7 @@ public class Topology {
             String processorName, ProcessorSupplier<K, V, Void, Void> stateUpdateSupplier) {
         checkNew(stateUpdateSupplier);
         storeBuilder.withLoggingDisabled();
-        blueprint.addGlobalStore(storeBuilder,
+        draft.addGlobalStore(storeBuilder,
                 new TopologyNode.Source(sourceName, List.of(topic), null, new TopologyNode.Reading(
                         null, timestampExtractor, keyDeserializer, valueDeserializer)),
                 new TopologyNode.Worker(processorName, stateUpdateSupplier, List.of(sourceName)));
@@ -337,12 +333,12 @@ public class Topology {
     /// Connects a processor to stores that were added earlier.
     public Topology connectProcessorAndStateStores(
             String processorName, String... stateStoreNames) {
-        blueprint.connect(processorName, stateStoreNames);
+        draft.connect(processorName, stateStoreNames);
         return this;
     }
 
     /// Describes the topology. Visualizers for Kafka Streams can read the description's text.
     public TopologyDescription describe() {
-        return blueprint.describe();
+        return draft.describe();
     }
 }

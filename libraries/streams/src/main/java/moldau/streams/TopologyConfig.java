@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import moldau.client.common.config.AbstractConfig;
 import moldau.client.common.config.ConfigDef;
-import moldau.client.common.config.TableDefinitions;
+import moldau.client.config.TableDefinitions;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.kstream.Materialized;
@@ -114,12 +115,6 @@ public final class TopologyConfig extends AbstractConfig {
         for (String key : overrides.stringPropertyNames()) all.put(key, overrides.getProperty(key));
         overrides.forEach((key, value) -> all.put(key.toString(), value));
         return all;
-    }
-
-    /// Returns the application's settings, with the topology's overrides applied.
-    @Override
-    public Map<String, Object> originals() {
-        return super.originals();
     }
 
     public boolean isNamedTopology() {

@@ -31,8 +31,8 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.metadata.Format;
 import moldau.client.net.Links;
+import moldau.server.NodeServer;
 import moldau.server.NodeStorage;
-import moldau.server.Server;
 import moldau.wire.Errors;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
@@ -86,8 +86,8 @@ class PluginsTest {
 
     private static Path folder;
     private static String controller;
-    private static Server first;
-    private static Server second;
+    private static NodeServer first;
+    private static NodeServer second;
 
     @BeforeAll
     static void start() throws IOException {
@@ -112,13 +112,13 @@ class PluginsTest {
                         "PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config", PLAIN + "user_red-alice=pw user_blue-bob=pw"
                         + " user_green-gus=pw user_green-gil=pw user_nodes-root=pw user_teamless=pw;"));
-        first = Server.startDevelopment(both);
+        first = NodeServer.startDevelopment(both);
         assertEquals("yes", System.getProperty("acme.started.1"), "a node is not ready before its authorizer");
         both.putAll(Map.of("node.id", "2", "process.roles", "broker", "listeners", listeners,
                 "log.dirs", dir.resolve("second").toString()));
         NodeSettings alone = ((NodeSettings.Read.Good) NodeSettings.development(both)).node();
         new NodeStorage(alone).format(first.node().clusterId(), Format.Quorum.None.ELSEWHERE, List.of(), false);
-        second = Server.start(alone);
+        second = NodeServer.start(alone);
     }
 
     @AfterAll
@@ -137,7 +137,7 @@ class PluginsTest {
         return all;
     }
 
-    private static Endpoint listener(Server server, String name) {
+    private static Endpoint listener(NodeServer server, String name) {
         return server.node().listeners().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow()
                 .bound();
     }
@@ -164,7 +164,7 @@ class PluginsTest {
     /// Of both nodes and all series that have this tag.
     private static double counted(String name, String tag) {
         double sum = 0;
-        for (Server each : List.of(first, second)) {
+        for (NodeServer each : List.of(first, second)) {
             for (var metric : each.node().vitals().readings().all().entrySet()) {
                 for (var series : metric.getValue().entrySet()) {
                     if (!metric.getKey().name().equals(name) || !series.getKey().contains(tag)) continue;
@@ -222,7 +222,7 @@ class PluginsTest {
         var denies = new AclBinding(pattern,
                 new AccessControlEntry("User:x", "*", AclOperation.READ, AclPermissionType.DENY));
         // One node, for this authorizer keeps its rules in memory.
-        try (var lone = Server.startDevelopment(settings("lone", "authorizer.class.name", "acme.teams.Teams$Rules",
+        try (var lone = NodeServer.startDevelopment(settings("lone", "authorizer.class.name", "acme.teams.Teams$Rules",
                 "principal.builder.class", "acme.teams.Teams$Builder", "node.id", "3"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()))) {
             var made = admin.createAcls(List.of(denies, allows)).values();
@@ -235,7 +235,7 @@ class PluginsTest {
     }
 
     /// It is a quorum by itself.
-    private static Server launchController(int id) {
+    private static NodeServer launchController(int id) {
         var read = NodeSettings.development(settings("controller-" + id, "node.id", "" + id,
                 "process.roles", "controller", "listeners", "CONTROLLER://127.0.0.1:0",
                 "controller.quorum.bootstrap.servers", "127.0.0.1:0",
@@ -244,13 +244,13 @@ class PluginsTest {
         NodeSettings alone = ((NodeSettings.Read.Good) read).node();
         var storage = new NodeStorage(alone);
         storage.format(first.node().clusterId(), storage.standalone(), List.of(), false);
-        return Server.launch(alone, "");
+        return NodeServer.launch(alone, "");
     }
 
     @Test
     void aControllerServesNobodyBeforeItsAuthorizerIsReady() throws Exception {
         CompletableFuture<Void> stage = gate("acme.stage.4");
-        try (Server alone = launchController(4); var client = new Socket()) {
+        try (NodeServer alone = launchController(4); var client = new Socket()) {
             Endpoint at = alone.node().listeners().getFirst().bound();
             client.connect(new InetSocketAddress(at.host(), at.port()));
             // ApiVersions, in its first version and without a client id.
@@ -268,7 +268,7 @@ class PluginsTest {
     @Test
     void anAuthorizerThatCannotStartEndsTheStartOfAController() {
         gate("acme.stage.5").completeExceptionally(new IOException("no rules today"));
-        try (Server alone = launchController(5)) {
+        try (NodeServer alone = launchController(5)) {
             String said = assertThrows(SettingsRefused.class, alone::awaitReady).getMessage();
             assertTrue(said.contains("start failed: java.io.IOException: no rules today"), said);
         }
@@ -356,7 +356,7 @@ class PluginsTest {
 
     @Test
     void aPlugInMayBringApachesInsides() throws Exception {
-        try (var lone = Server.startDevelopment(settings("heir", "principal.builder.class", "acme.heir.Heir",
+        try (var lone = NodeServer.startDevelopment(settings("heir", "principal.builder.class", "acme.heir.Heir",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:heir-of-ANONYMOUS"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()))) {
@@ -368,7 +368,7 @@ class PluginsTest {
     void aSlowAuthorizerGetsKafkasContextAndBlocksNoEventLoop() throws Exception {
         CompletableFuture<Void> entered = gate("acme.entered");
         CompletableFuture<Void> release = gate("acme.release");
-        try (var lone = Server.startDevelopment(settings("agent", "authorizer.class.name", "acme.heir.Agent",
+        try (var lone = NodeServer.startDevelopment(settings("agent", "authorizer.class.name", "acme.heir.Agent",
                 "moldau.loops", "1"));
                 Admin waiting = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers(), "client.id", "me"));
                 Admin other = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()))) {
@@ -393,7 +393,7 @@ class PluginsTest {
 
     @Test
     void aShareSessionIsAuthorizedOffTheEventLoops() throws Exception {
-        try (var lone = Server.startDevelopment(settings("queue", "authorizer.class.name", "acme.heir.Agent",
+        try (var lone = NodeServer.startDevelopment(settings("queue", "authorizer.class.name", "acme.heir.Agent",
                 "auto.create.topics.enable", "true"))) {
             Map<String, Object> client = Map.of("bootstrap.servers", lone.bootstrapServers(), "group.id", "workers");
             try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
@@ -418,7 +418,7 @@ class PluginsTest {
         var join = beat.withTopology(new StreamsGroupHeartbeatRequest.Topology(0, List.of(counts)))
                 .withRebalanceTimeoutMs(1_000).withActiveTasks(List.of()).withStandbyTasks(List.of())
                 .withWarmupTasks(List.of());
-        try (var lone = Server.startDevelopment(settings("streams", "authorizer.class.name", "acme.heir.Agent"));
+        try (var lone = NodeServer.startDevelopment(settings("streams", "authorizer.class.name", "acme.heir.Agent"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()));
                 var member = new Links(List.of(listener(lone, "PLAINTEXT")), "member", 60_000)) {
             create(admin, "clicks", 1).get();
@@ -470,7 +470,7 @@ class PluginsTest {
 
     private static void assertNoStart(String words, String... settings) {
         String said = assertThrows(SettingsRefused.class,
-                () -> Server.startDevelopment(settings("never", settings)).close())
+                () -> NodeServer.startDevelopment(settings("never", settings)).close())
                 .getMessage();
         assertTrue(said.contains(words), said);
     }

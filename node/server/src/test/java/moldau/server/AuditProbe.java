@@ -14,7 +14,7 @@ import moldau.server.audit.AuditLine;
 import moldau.server.audit.AuditReader;
 
 /// Reads the audit logs of servers that share a directory.
-record AuditProbe(Path dir, List<Server> servers) {
+record AuditProbe(Path dir, List<NodeServer> servers) {
     List<AuditLine> read() throws IOException {
         var lines = new ArrayList<AuditLine>();
         try (var reader = new AuditReader(List.of(dir))) {
@@ -31,7 +31,7 @@ record AuditProbe(Path dir, List<Server> servers) {
 
     /// Returns all that was recorded before this call. Entries are written in order, so it waits for one of its own.
     List<AuditLine> all() throws IOException, InterruptedException {
-        for (Server each : servers) {
+        for (NodeServer each : servers) {
             String mark = UUID.randomUUID().toString();
             each.node().audit().record(new AuditEntry(
                     Actor.node("test"), AuditEntry.Activity.ACCESS, mark, Resource.CLUSTER, Outcome.SUCCESS));

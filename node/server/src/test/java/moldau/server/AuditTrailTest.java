@@ -81,8 +81,8 @@ class AuditTrailTest {
     @TempDir
     static Path dir;
 
-    private static Server controller;
-    private static Server broker;
+    private static NodeServer controller;
+    private static NodeServer broker;
     private static ClusterAdmin admin;
     private static AuditProbe log;
 
@@ -110,13 +110,13 @@ class AuditTrailTest {
         NodeSettings first = ((NodeSettings.Read.Good) NodeSettings.development(settings)).node();
         var storage = new NodeStorage(first);
         storage.format("audited", storage.standalone(), Bootstrap.atFormat(Features.METADATA_LATEST), false);
-        controller = Server.start(first);
+        controller = NodeServer.start(first);
         settings.putAll(Map.of("node.id", "2", "process.roles", "broker", "log.dirs", dir.resolve("2").toString(),
                 "listeners", "CLIENTS://127.0.0.1:0", "inter.broker.listener.name", "CLIENTS",
                 "moldau.backup.to", dir.resolve("backups").toString(), "moldau.backup.topics", "none"));
         NodeSettings second = ((NodeSettings.Read.Good) NodeSettings.development(settings)).node();
         new NodeStorage(second).format(controller.node().clusterId(), Format.Quorum.None.ELSEWHERE, List.of(), false);
-        broker = Server.start(second);
+        broker = NodeServer.start(second);
         admin = ClusterAdmin.open(as("admin", PASSWORD, "ops"));
         log = new AuditProbe(dir.resolve("audit"), List.of(controller, broker));
     }

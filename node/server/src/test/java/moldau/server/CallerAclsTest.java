@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 import moldau.broker.access.NodePass;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Format;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Links;
 import moldau.state.cluster.BrokerImage;
 import moldau.wire.acl.AclOperation;
@@ -65,8 +65,8 @@ class CallerAclsTest {
     @TempDir
     static Path dir;
 
-    private static Server first;
-    private static Server second;
+    private static NodeServer first;
+    private static NodeServer second;
     private static ClusterAdmin admin;
 
     private record Reply(int status, String head, String body) {}
@@ -90,7 +90,7 @@ class CallerAclsTest {
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "moldau.durability", "replicated", "broker.session.timeout.ms", "60000",
                 "offsets.topic.num.partitions", "1"));
-        first = Server.startDevelopment(settings);
+        first = NodeServer.startDevelopment(settings);
         admin = ClusterAdmin.open(as("admin"));
         grant(cluster("node", AclOperation.CLUSTER_ACTION), topics("ann", ALLOWED), topics("ANONYMOUS", ALLOWED),
                 acl(ResourceType.TOPIC, "orders", "bob", "*", AclOperation.DESCRIBE));
@@ -98,7 +98,7 @@ class CallerAclsTest {
                 "listeners", "NODES://127.0.0.1:0,OPEN://127.0.0.1:0"));
         NodeSettings broker = ((NodeSettings.Read.Good) NodeSettings.development(settings)).node();
         new NodeStorage(broker).format(first.node().clusterId(), Format.Quorum.None.ELSEWHERE, List.of(), false);
-        second = Server.start(broker);
+        second = NodeServer.start(broker);
         var onSecond = CreateTopicsRequest.Topic.DEFAULT.withName("orders").withNumPartitions(-1)
                 .withReplicationFactor((short) -1)
                 .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, List.of(2))));
@@ -147,7 +147,7 @@ class CallerAclsTest {
     }
 
     /// @param line the method and the path
-    private static Reply http(Server node, String from, String line, String body, String... headers)
+    private static Reply http(NodeServer node, String from, String line, String body, String... headers)
             throws IOException {
         URI console = URI.create(node.consoleAddress().orElseThrow());
         try (var socket = new Socket(console.getHost(), console.getPort(), InetAddress.ofLiteral(from), 0)) {
@@ -161,7 +161,7 @@ class CallerAclsTest {
         }
     }
 
-    private static String token(Server node) throws IOException {
+    private static String token(NodeServer node) throws IOException {
         return "X-Moldau-Token: " + http(node, OTHER, "GET /api/token", "").body;
     }
 
@@ -176,7 +176,7 @@ class CallerAclsTest {
     void theRegistryAuthorizesTheCallersAddress() throws IOException {
         String ann = "Authorization: Basic " + Base64.getEncoder().encodeToString("ann:pw".getBytes());
         // Node 2 has to create the topic of the registry through the controller, with ClusterAction only.
-        for (Server node : List.of(second, first)) {
+        for (NodeServer node : List.of(second, first)) {
             String register = "POST /subjects/orders-value/versions";
             assertEquals("{\"id\":1", http(node, ALLOWED, register, SCHEMA, ann).body.split(",")[0]);
             for (String from : List.of(OTHER, "127.0.0.1")) {

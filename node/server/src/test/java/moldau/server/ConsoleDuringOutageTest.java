@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Format;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 import moldau.wire.message.CreateTopicsRequest;
@@ -56,7 +56,7 @@ class ConsoleDuringOutageTest {
         for (Socket each : held) each.close();
     }
 
-    private Server start(int id, Map<String, String> own) {
+    private NodeServer start(int id, Map<String, String> own) {
         var all = new HashMap<>(Map.of("node.id", "" + id, "process.roles", "broker", "moldau.http.listeners", "",
                 "log.dirs", directory + "/" + id, "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "1@127.0.0.1:" + controllerPort, "inter.broker.listener.name", "BROKERS",
@@ -70,18 +70,18 @@ class ConsoleDuringOutageTest {
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.read(all)).node();
         new NodeStorage(settings).format("bW9sZGF1LXRyaWFsLWlkMQ", Format.Quorum.None.FIXED,
                 Bootstrap.atFormat(Features.METADATA_4_3_IV0), false);
-        return Server.start(settings);
+        return NodeServer.start(settings);
     }
 
     @Test
     void everyPageRespondsAndNamesWhatIsMissing() throws Exception {
         controllerPort = freePort();
         int internal = freePort();
-        Server controller = start(1, Map.of("process.roles", "controller",
+        NodeServer controller = start(1, Map.of("process.roles", "controller",
                 "listeners", "CONTROLLER://127.0.0.1:" + controllerPort));
         try (controller; ServerSocket frozen = port();
-                Server broker = start(2, Map.of("moldau.http.listeners", "http://127.0.0.1:0"));
-                Server other = start(3, Map.of("listeners", "CLIENTS://127.0.0.1:0,BROKERS://127.0.0.1:" + internal,
+                NodeServer broker = start(2, Map.of("moldau.http.listeners", "http://127.0.0.1:0"));
+                NodeServer other = start(3, Map.of("listeners", "CLIENTS://127.0.0.1:0,BROKERS://127.0.0.1:" + internal,
                         "moldau.http.listeners", "http://127.0.0.1:0", "advertised.listeners",
                         "CLIENTS://127.0.0.1:" + frozen.getLocalPort() + ",BROKERS://127.0.0.1:" + internal))) {
             var console = new HttpProbe(broker);
@@ -114,7 +114,7 @@ class ConsoleDuringOutageTest {
         }
     }
 
-    private static void write(Server broker) {
+    private static void write(NodeServer broker) {
         var connection = broker.clientSettings();
         try (ClusterAdmin admin = ClusterAdmin.open(connection); Producer producer = Producer.open(connection)) {
             admin.topics().create(CreateTopicsRequest.Topic.DEFAULT.withName("orders").withNumPartitions(-1)

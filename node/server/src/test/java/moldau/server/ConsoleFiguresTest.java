@@ -35,7 +35,7 @@ class ConsoleFiguresTest {
 
     @Test
     void aQueueShowsItsDeliveriesAndATieredTopicItsWholeSize() throws Exception {
-        try (Server server = Server.startDevelopment(Map.of("log.dirs", directory + "/data",
+        try (NodeServer server = NodeServer.startDevelopment(Map.of("log.dirs", directory + "/data",
                         "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                         "moldau.http.listeners", "http://127.0.0.1:0", "offsets.topic.num.partitions", "1",
                         "share.coordinator.state.topic.num.partitions", "1", "remote.log.storage.system.enable", "true",
@@ -65,7 +65,7 @@ class ConsoleFiguresTest {
     }
 
     /// Accepts one job, rejects one and releases one.
-    private static void work(Server server, ClusterAdmin admin, Producer producer) {
+    private static void work(NodeServer server, ClusterAdmin admin, Producer producer) {
         admin.topics().create(new TopicSpec("jobs", 1, (short) 1, Map.of()), false);
         admin.topics().create(new TopicSpec("dlq.jobs", 1, (short) 1,
                 Map.of("errors.deadletterqueue.group.enable", "true")), false);

@@ -47,7 +47,7 @@ class EveryRouteIsAuditedTest {
     @TempDir
     static Path dir;
 
-    private static Server server;
+    private static NodeServer server;
     private static AuditProbe log;
     private static String console;
     private static String token;
@@ -57,7 +57,7 @@ class EveryRouteIsAuditedTest {
     @BeforeAll
     @Timeout(180)
     static void start() throws IOException {
-        server = Server.startDevelopment(Map.of("log.dirs", dir.resolve("data").toString(),
+        server = NodeServer.startDevelopment(Map.of("log.dirs", dir.resolve("data").toString(),
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "offsets.topic.num.partitions", "1",
                 "moldau.http.listeners", "http://127.0.0.1:0", "moldau.rest.listeners", "http://127.0.0.1:0",
                 "moldau.http.password", "sesame", "moldau.durability", "replicated",

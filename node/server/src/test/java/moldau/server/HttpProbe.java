@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Requests the routes of a server as a browser does.
-record HttpProbe(Server server) {
+record HttpProbe(NodeServer server) {
     /// A page of the console gives up after this time.
     private static final int PATIENCE_MS = 10_000;
 

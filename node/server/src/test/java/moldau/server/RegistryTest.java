@@ -61,14 +61,14 @@ class RegistryTest {
     @TempDir
     static Path folder;
 
-    private static Server server;
+    private static NodeServer server;
     private static ClusterAdmin admin;
     private static Producer producer;
     private static Registry http;
 
     @BeforeAll
     static void start() throws IOException {
-        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+        server = NodeServer.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", folder.toString(), "moldau.http.listeners", "http://127.0.0.1:0",
                 "moldau.durability", "replicated"));
         admin = ClusterAdmin.open(server.clientSettings());

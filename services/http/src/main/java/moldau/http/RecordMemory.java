@@ -1,9 +1,9 @@
 package moldau.http;
 
 import moldau.client.Received;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.engine.consumer.BoundedShape;
+import moldau.client.engine.consumer.Shape;
 import moldau.http.ServiceMemory.Charge;
 import moldau.http.ServiceMemory.Use;
 import moldau.wire.batch.Batch;

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.engine.consumer.BoundedShape;
 import moldau.client.engine.consumer.FetchClaims;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.consumer.RecordTimes;
 import moldau.http.ServiceMemory.Charge;
 import moldau.http.ServiceMemory.Use;
@@ -47,7 +47,7 @@ public final class RecordReader implements AutoCloseable {
     private final Charge fetched;
     private final FetchClaims claims;
     private final RecordMemory memory;
-    private final Consumer consumer;
+    private final PlainConsumer consumer;
     private boolean needsContent = true;
     /// When the consumer was last able to reserve memory for a fetch response.
     private long fedNanos = System.nanoTime();
@@ -63,7 +63,7 @@ public final class RecordReader implements AutoCloseable {
         var all = new HashMap<>(SETTINGS);
         all.putAll(settings);
         try {
-            consumer = Consumer.open(null, all, new Charged(), List.of());
+            consumer = PlainConsumer.open(null, all, new Charged(), List.of());
         } catch (RuntimeException | Error e) {
             own.close();
             throw e;
@@ -77,7 +77,7 @@ public final class RecordReader implements AutoCloseable {
     }
 
     /// Returns the consumer, for assigning, seeking and the like. Records must be read through [#poll].
-    public Consumer consumer() {
+    public PlainConsumer consumer() {
         return consumer;
     }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
@@ -15,6 +14,7 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
@@ -93,7 +93,7 @@ final class ConsumerInstance {
         }
     }
 
-    Consumer consumer() {
+    PlainConsumer consumer() {
         return reader.consumer();
     }
 

@@ -145,7 +145,7 @@ class ArchitectureTest {
     void fewPublishedPackagesEnterTheMachinery() {
         noClasses().that(resideInAnyPackage("moldau.client..", "moldau.streams..").and(not(MACHINERY)))
                 .and().resideOutsideOfPackages("moldau.client", "moldau.client.producer", "moldau.client.consumer",
-                        "moldau.client.admin", "moldau.streams", "moldau.streams.state", "moldau.streams.topology")
+                        "moldau.client.admin", "moldau.streams", "moldau.streams.state")
                 // These are of streams-test, which stands on the whole of streams.
                 .and().haveNameNotMatching(".*\\.MockProcessorContext.*")
                 .should().dependOnClassesThat(MACHINERY)

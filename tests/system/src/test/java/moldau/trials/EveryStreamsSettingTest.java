@@ -21,7 +21,7 @@ import moldau.base.settings.SettingTable;
 import moldau.client.config.IgnoredClientSettings;
 import moldau.client.consumer.ConsumerConfig;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

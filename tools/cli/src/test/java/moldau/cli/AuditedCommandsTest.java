@@ -17,7 +17,7 @@ import moldau.base.audit.AuditEntry;
 import moldau.base.audit.Outcome;
 import moldau.base.audit.Resource;
 import moldau.cli.terminal.Exit;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.server.audit.AuditLine;
 import moldau.server.audit.AuditReader;
 import org.junit.jupiter.api.AfterAll;
@@ -34,11 +34,11 @@ class AuditedCommandsTest {
     @TempDir
     static Path dir;
 
-    private static Server server;
+    private static NodeServer server;
 
     @BeforeAll
     static void start() {
-        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+        server = NodeServer.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", dir.resolve("data").toString(), "moldau.http.listeners", "http://127.0.0.1:0",
                 "moldau.durability", "replicated", "offsets.topic.num.partitions", "1",
                 "moldau.audit.dir", dir.resolve("audit").toString(), "moldau.audit.required", "true"));

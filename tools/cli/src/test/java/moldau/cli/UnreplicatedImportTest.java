@@ -14,8 +14,8 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Format;
 import moldau.cli.terminal.Exit;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.server.NodeServer;
 import moldau.server.NodeStorage;
-import moldau.server.Server;
 import moldau.wire.message.CreateTopicsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,18 +32,18 @@ class UnreplicatedImportTest {
     @TempDir
     Path directory;
 
-    private Said say(Server server, String input, String... words) {
+    private Said say(NodeServer server, String input, String... words) {
         var all = new ArrayList<>(List.of(words));
         all.addAll(List.of("-b", server.bootstrapServers()));
         return Said.of(input, all, Map.of("XDG_STATE_HOME", directory.resolve("state").toString()));
     }
 
     /// With `acks=1` the leader takes rows without its follower, as it does with `acks=all` until the ISR shrinks.
-    private Said importRows(Server server, String rows) {
+    private Said importRows(NodeServer server, String rows) {
         return say(server, rows, "produce", "notes", "--csv", "--acks", "1", "-z", "gzip", "-X", "batch.size=1");
     }
 
-    private String read(Server server) {
+    private String read(NodeServer server) {
         return say(server, "", "consume", "notes", "--from-beginning", "--exit").out();
     }
 
@@ -58,7 +58,7 @@ class UnreplicatedImportTest {
                     "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://" + controller,
                     "controller.quorum.bootstrap.servers", controller, "broker.session.timeout.ms", "60000",
                     "moldau.http.listeners", "", "moldau.durability", "replicated", "moldau.loops", "1");
-            try (Server leader = Server.startDevelopment(settings)) {
+            try (NodeServer leader = NodeServer.startDevelopment(settings)) {
                 createTopicWithStoppedFollower(leader, settings);
                 Said stopped = importRows(leader, ROWS + "3," + ResumedImportTest.NOISE + "\n");
                 assertTrue(stopped.err().contains("stopped after 2 of 3 records"), stopped.err());
@@ -76,13 +76,13 @@ class UnreplicatedImportTest {
         }
     }
 
-    private void createTopicWithStoppedFollower(Server leader, Map<String, String> ofLeader) {
+    private void createTopicWithStoppedFollower(NodeServer leader, Map<String, String> ofLeader) {
         var given = new HashMap<>(ofLeader);
         given.putAll(Map.of("node.id", "2", "process.roles", "broker", "log.dirs", directory.resolve("2").toString(),
                 "listeners", "PLAINTEXT://127.0.0.1:0"));
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(given)).node();
         new NodeStorage(settings).format(leader.node().clusterId(), Format.Quorum.None.ELSEWHERE, List.of(), false);
-        try (Server _ = Server.start(settings);
+        try (NodeServer _ = NodeServer.start(settings);
                 ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", leader.bootstrapServers()))) {
             admin.topics().create(CreateTopicsRequest.Topic.DEFAULT.withName("notes").withNumPartitions(-1)
                     .withReplicationFactor((short) -1)

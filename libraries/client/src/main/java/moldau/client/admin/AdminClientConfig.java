@@ -7,11 +7,11 @@ import moldau.base.settings.SecurityKeys;
 import moldau.client.CommonClientConfigs;
 import moldau.client.common.config.AbstractConfig;
 import moldau.client.common.config.ConfigDef;
-import moldau.client.common.config.TableDefinitions;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.ClientDefaults;
 import moldau.client.config.ClientKeys;
 import moldau.client.config.ConnectionSettings;
+import moldau.client.config.TableDefinitions;
 
 /// The names of the admin client's settings, and a validated set of values.
 public final class AdminClientConfig extends AbstractConfig {

@@ -4,16 +4,12 @@ import static moldau.base.settings.Setting.ofInt;
 import static moldau.base.settings.Setting.ofList;
 
 import java.util.List;
-import moldau.base.Internal;
 import moldau.base.settings.Importance;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Settings of an admin client.
-///
-/// @hidden Programs should use [moldau.client.admin.AdminClientConfig].
-@Internal
 public final class AdminSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

@@ -7,15 +7,11 @@ import static moldau.base.settings.Setting.ofLong;
 import static moldau.base.settings.Setting.ofString;
 
 import java.util.List;
-import moldau.base.Internal;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// The settings that all clients share: bootstrap servers, connections and timeouts. A client's own table can override
 /// a default. These constants work with the settings of every client.
-///
-/// @hidden Programs should use [moldau.client.CommonClientConfigs].
-@Internal
 public final class ConnectionSettings {
     public static final SettingTable TABLE = new SettingTable();
 

@@ -7,15 +7,11 @@ import static moldau.base.settings.Setting.ofList;
 import static moldau.base.settings.Setting.ofString;
 
 import java.util.List;
-import moldau.base.Internal;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Settings of a consumer.
-///
-/// @hidden Programs should use [moldau.client.consumer.ConsumerConfig].
-@Internal
 public final class ConsumerSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import moldau.base.Internal;
 import moldau.base.settings.SecurityKeys;
 import moldau.base.settings.Setting;
 import moldau.client.common.Configurable;
@@ -87,9 +86,6 @@ public final class Given {
     }
 
     /// Returns the value of a setting, or its default.
-    ///
-    /// @hidden Programs should use [moldau.client.common.config.AbstractConfig].
-    @Internal
     public <T> T get(Setting<T> setting) {
         Object value = values.get(setting.key());
         return value == null ? setting.preset() : switch (setting.read(text(value))) {

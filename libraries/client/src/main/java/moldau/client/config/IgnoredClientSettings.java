@@ -1,7 +1,6 @@
 package moldau.client.config;
 
 import java.util.Map;
-import moldau.base.Internal;
 import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
@@ -9,9 +8,6 @@ import moldau.base.settings.Settings;
 import org.slf4j.LoggerFactory;
 
 /// The settings that each kind of client accepts, because Apache Kafka's client has them, and that have no effect.
-///
-/// @hidden Programs do not need it.
-@Internal
 public final class IgnoredClientSettings {
     private static final String BROKERS_ONLY = "only brokers validate tokens";
 

@@ -8,7 +8,6 @@ import static moldau.base.settings.Setting.ofLong;
 import static moldau.base.settings.Setting.ofString;
 
 import java.util.List;
-import moldau.base.Internal;
 import moldau.base.settings.Importance;
 import moldau.base.settings.Limit;
 import moldau.base.settings.SecuritySettings;
@@ -16,9 +15,6 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Settings of a producer.
-///
-/// @hidden Programs should use [moldau.client.producer.ProducerConfig].
-@Internal
 public final class ProducerSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

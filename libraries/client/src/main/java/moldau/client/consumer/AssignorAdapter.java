@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import moldau.client.Assignor;
 import moldau.client.common.Cluster;
 import moldau.client.config.PluginCalls;
+import moldau.client.engine.group.Assignor;
 
 /// Adapts a program's [ConsumerPartitionAssignor] to the engine's [Assignor].
 final class AssignorAdapter implements Assignor {

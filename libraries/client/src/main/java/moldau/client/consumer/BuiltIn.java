@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
 import moldau.client.common.Node;
 import moldau.client.common.PartitionInfo;
 import moldau.client.common.config.ConfigException;
+import moldau.client.engine.group.Assignor;
 
 /// The base of the public assignors that wrap one of the engine's. A consumer uses the wrapped assignor directly, so
 /// these methods serve programs that call or extend the class.

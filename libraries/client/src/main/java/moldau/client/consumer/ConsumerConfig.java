@@ -14,13 +14,13 @@ import moldau.client.common.config.AbstractConfig;
 import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.NamedClass;
-import moldau.client.common.config.TableDefinitions;
 import moldau.client.common.errors.InvalidConfigurationException;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.config.ClientDefaults;
 import moldau.client.config.ClientKeys;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.config.TableDefinitions;
 
 /// The names of the consumer's settings, and a validated set of values.
 public final class ConsumerConfig extends AbstractConfig {

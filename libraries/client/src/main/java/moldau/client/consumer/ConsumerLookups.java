@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import moldau.client.ClusterView;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
 import moldau.client.common.PartitionInfo;
@@ -17,6 +16,7 @@ import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.ListedOffset;
 import moldau.client.engine.consumer.TopicRefusal;
+import moldau.client.net.ClusterView;
 import moldau.wire.Errors;
 
 /// A consumer's lookups of offsets and metadata, which do not depend on its assignment.

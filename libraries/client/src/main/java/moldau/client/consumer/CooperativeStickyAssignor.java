@@ -1,6 +1,6 @@
 package moldau.client.consumer;
 
-import moldau.client.Assignor;
+import moldau.client.engine.group.Assignor;
 
 /// Assigns as [StickyAssignor] does, and lets members keep reading during a rebalance.
 public class CooperativeStickyAssignor extends BuiltIn {

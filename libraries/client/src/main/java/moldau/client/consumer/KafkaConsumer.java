@@ -9,7 +9,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import moldau.client.ClusterView;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.common.Cluster;
@@ -26,8 +25,10 @@ import moldau.client.config.ConsumerSettings;
 import moldau.client.config.Given;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
+import moldau.client.net.ClusterView;
 
 /// Reads and deserializes records, from assigned partitions ([#assign]) or as a member of a group ([#subscribe]). Only
 /// one thread may use a consumer, but any thread may call [#wakeup]. [moldau.client.Consumer] is the same engine for
@@ -44,7 +45,7 @@ import moldau.client.engine.metrics.TelemetryPush;
 public class KafkaConsumer<K, V> implements Consumer<K, V> {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final moldau.client.Consumer engine;
+    private final PlainConsumer engine;
     private final ConsumerPlugins<K, V> plugins;
     private final ConsumerMetrics metrics;
     private final TelemetryPush telemetry;
@@ -91,7 +92,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         this.plugins = new ConsumerPlugins<>(given, keyDeserializer, valueDeserializer);
         try {
             this.metrics = new ConsumerMetrics(plugins.registry, !groupId.isEmpty());
-            this.engine = moldau.client.Consumer.open(
+            this.engine = PlainConsumer.open(
                     null, given.texts(), new RecordShape<>(plugins.keyDeserializer, plugins.valueDeserializer),
                     AssignorAdapter.all(plugins.assignors, this::whoAmI, this::clusterOf), metrics);
         } catch (Throwable e) {

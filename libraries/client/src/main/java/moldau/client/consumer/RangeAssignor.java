@@ -1,6 +1,6 @@
 package moldau.client.consumer;
 
-import moldau.client.Assignor;
+import moldau.client.engine.group.Assignor;
 
 /// Gives each member consecutive partitions of each topic.
 public class RangeAssignor extends BuiltIn {

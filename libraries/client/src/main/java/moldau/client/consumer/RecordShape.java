@@ -3,7 +3,6 @@ package moldau.client.consumer;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.common.errors.RecordDeserializationException;
 import moldau.client.common.errors.RecordDeserializationException.DeserializationExceptionOrigin;
@@ -13,6 +12,7 @@ import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.record.TimestampType;
 import moldau.client.common.serialization.ByteBufferDeserializer;
 import moldau.client.common.serialization.Deserializer;
+import moldau.client.engine.consumer.Shape;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 

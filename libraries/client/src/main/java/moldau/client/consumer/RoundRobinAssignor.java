@@ -1,6 +1,6 @@
 package moldau.client.consumer;
 
-import moldau.client.Assignor;
+import moldau.client.engine.group.Assignor;
 
 /// Gives the partitions of all topics to the members in turn.
 public class RoundRobinAssignor extends BuiltIn {

@@ -1,6 +1,6 @@
 package moldau.client.consumer;
 
-import moldau.client.Assignor;
+import moldau.client.engine.group.Assignor;
 
 /// Balances the members, and moves as few partitions as possible.
 public class StickyAssignor extends BuiltIn {

@@ -20,7 +20,6 @@ import moldau.base.settings.Settings;
 import moldau.base.tls.TlsEngines;
 import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.NamedClass;
-import moldau.client.common.config.TableDefinitions;
 import moldau.client.common.security.auth.AuthenticateCallbackHandler;
 import moldau.client.common.security.auth.SecurityProviderCreator;
 import moldau.client.common.security.auth.SslEngineFactory;
@@ -28,6 +27,7 @@ import moldau.client.common.security.oauthbearer.OAuthBearerLoginCallbackHandler
 import moldau.client.common.security.oauthbearer.OAuthBearerLoginModule;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
+import moldau.client.config.TableDefinitions;
 import moldau.wire.ScramMechanism;
 import moldau.wire.sasl.BackgroundRenewal;
 import moldau.wire.sasl.Bearer;

@@ -12,11 +12,11 @@ import moldau.client.common.config.AbstractConfig;
 import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.config.NamedClass;
-import moldau.client.common.config.TableDefinitions;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.config.ClientKeys;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ProducerSettings;
+import moldau.client.config.TableDefinitions;
 
 /// The names of the producer's settings, and a validated set of values.
 public final class ProducerConfig extends AbstractConfig {

@@ -8,6 +8,7 @@ import java.util.Map;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.TopicPartition;
+import moldau.client.engine.consumer.PlainConsumer;
 import org.junit.jupiter.api.Test;
 
 class TakenTest {
@@ -15,7 +16,7 @@ class TakenTest {
     void aPartitionThatLostItsPositionDuringThePollHasNoNextOffset() {
         var kept = new TopicPartition("orders", 0);
         var recreated = new TopicPartition("clicks", 0);
-        var engine = moldau.client.Consumer.open(
+        var engine = PlainConsumer.open(
                 new Universe(1, Weather.CALM).host("consumer").boot(1), Map.of("bootstrap.servers", "broker:9092"));
         engine.assign(List.of(kept, recreated));
         var taken = new Taken<String, String>();

@@ -19,7 +19,7 @@ import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.TopicSpec;
 import moldau.client.engine.stored.StoredBatches;
 import moldau.registry.store.SchemaStore;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.server.client.NodeConnection.Job;
 import moldau.wire.Uuid;
 import moldau.wire.message.AlterClientQuotasRequest;
@@ -35,13 +35,13 @@ class NodeConnectionTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final byte[] VALUE = new byte[100_000];
 
-    private static Server server;
+    private static NodeServer server;
 
     private final AtomicReference<String> password = new AtomicReference<>("new");
 
     @BeforeAll
     static void start(@TempDir Path home) {
-        server = Server.startDevelopment(Map.of("log.dirs", home.toString(), "moldau.http.listeners", "",
+        server = NodeServer.startDevelopment(Map.of("log.dirs", home.toString(), "moldau.http.listeners", "",
                 "listeners", "NODES://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "inter.broker.listener.name", "NODES",
                 "listener.security.protocol.map", "NODES:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "sasl.enabled.mechanisms", "PLAIN", "sasl.mechanism.inter.broker.protocol", "PLAIN",

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import moldau.client.Murmur2;
+import moldau.client.engine.producer.Murmur2;
 
 /// The default partitioners of Kafka's client libraries, which put the same key into different partitions.
 public enum KeyPartitioner {

@@ -12,6 +12,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.wire.Errors;
 
 /// A consumer with `read_committed` that reads [Accounts] from the beginning, again and again.
@@ -44,7 +45,7 @@ final class CommittedReader implements Resident {
     public void start() {
         world = host.boot(1);
         Arrays.fill(next, 0);
-        consumer = Consumer.open(world, Map.of(
+        consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
                 "isolation.level", "read_committed",

@@ -17,6 +17,8 @@ import moldau.client.Sent;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.config.AdminSettings;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.net.Links;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
@@ -135,13 +137,13 @@ final class Fleeting {
         stage.says(names.get(id) + " is " + id);
         positions = new Positions(stage, host.name(), _ -> names.get(id));
         Profile.Load load = stage.profile().load();
-        producer = Producer.open(world, Map.of(
+        producer = PlainProducer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "acks", "all",
                 "request.timeout.ms", "" + load.requestTimeoutMs(),
                 "delivery.timeout.ms", "" + load.deliveryTimeoutMs(),
                 "batch.size", "" + Math.min(4096, stage.profile().portionBytes())));
-        consumer = Consumer.open(world, Map.of(
+        consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),

@@ -12,6 +12,7 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.wire.batch.Header;
 
 /// An idempotent producer of the jobs of the [JobQueue]: with and without a key, due now, due soon, and poisoned. It
@@ -49,7 +50,7 @@ final class JobSender {
 
     void start() {
         world = host.boot(1);
-        producer = Producer.open(world, Map.of(
+        producer = PlainProducer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "batch.size", "512",
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs(),

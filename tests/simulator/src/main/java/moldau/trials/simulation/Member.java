@@ -15,6 +15,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.wire.Errors;
 
 /// A member of a group: works on records, then commits how far it came. It speaks the classic protocol; where
@@ -68,7 +69,7 @@ final class Member implements Resident {
         Profile.Shape shape = stage.profile().shape();
         settings.putAll(shape.isEverything() || shape.focus().isWild() ? EverythingProfile.groupProtocol(chance)
                 : Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "1000"));
-        consumer = Consumer.open(world, settings);
+        consumer = PlainConsumer.open(world, settings);
         var topics = new LinkedHashSet<String>();
         for (TopicPartition each : stage.partitions()) topics.add(each.topic());
         consumer.subscribe(topics, new Assignment());

@@ -19,6 +19,7 @@ import moldau.client.Unreachable;
 import moldau.client.config.ProducerSettings;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.producer.FutureReceipt;
 import moldau.client.engine.producer.ProducerEngine;
 import moldau.client.engine.producer.SendObserver;
@@ -69,7 +70,7 @@ final class PipelineMember implements Resident {
                 "max.poll.interval.ms", "20000",
                 "request.timeout.ms", requestTimeoutMs));
         settings.putAll(EverythingProfile.groupProtocol(chance));
-        consumer = Consumer.open(world, settings);
+        consumer = PlainConsumer.open(world, settings);
         consumer.subscribe(List.of(Stage.topic(0)));
         Settings ofProducer = Settings.parse(ProducerSettings.TABLE, Map.of(
                 "bootstrap.servers", stage.bootstrap(),

@@ -9,6 +9,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.wire.Errors;
 
 /// A consumer that reads all partitions from their beginning, in each of its lives.
@@ -35,7 +36,7 @@ final class Reader implements Resident {
     public void start() {
         world = host.boot(1);
         positions = new Positions(stage, host.name());
-        consumer = Consumer.open(world, Map.of(
+        consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),

@@ -11,6 +11,7 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
+import moldau.client.engine.producer.PlainProducer;
 
 /// An idempotent producer that sends numbered records in bursts, to partitions at random.
 final class Sender implements Resident {
@@ -50,7 +51,7 @@ final class Sender implements Resident {
         world = host.boot(1);
         lives++;
         unheard = 0;
-        producer = Producer.open(world, settings());
+        producer = PlainProducer.open(world, settings());
         world.loops().data(0).insist(this::turn);
     }
 

@@ -19,6 +19,8 @@ import moldau.client.Refused;
 import moldau.client.Sent;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.net.Links;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
@@ -225,13 +227,13 @@ final class Tended {
         next.clear();
         partitions = 0;
         Profile.Load load = stage.profile().load();
-        producer = Producer.open(world, Map.of(
+        producer = PlainProducer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "acks", "all",
                 "request.timeout.ms", "" + load.requestTimeoutMs(),
                 "delivery.timeout.ms", "" + load.deliveryTimeoutMs(),
                 "batch.size", "" + Math.min(1024, stage.profile().portionBytes())));
-        consumer = Consumer.open(world, Map.of(
+        consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),

@@ -10,6 +10,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.consumer.PlainConsumer;
 
 /// A consumer with `read_committed` that reads one topic from its beginning and never crashes.
 final class TopicReader {
@@ -31,7 +32,7 @@ final class TopicReader {
 
     void start() {
         world = host.boot(1);
-        consumer = Consumer.open(world, Map.of(
+        consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
                 "isolation.level", "read_committed",

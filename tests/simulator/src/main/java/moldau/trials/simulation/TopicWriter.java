@@ -10,6 +10,7 @@ import moldau.base.sim.SimWorld;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.wire.batch.Header;
 
 /// An idempotent producer for one topic that never crashes and never gives a record up, so that all its records end up
@@ -42,7 +43,7 @@ final class TopicWriter {
     /// @param turn is called ten times a second to [#send] records, until it returns false
     void start(BooleanSupplier turn) {
         world = host.boot(1);
-        producer = Producer.open(world, Map.of(
+        producer = PlainProducer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "batch.size", "" + batchBytes,
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs(),

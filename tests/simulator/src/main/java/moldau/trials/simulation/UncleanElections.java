@@ -16,6 +16,8 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.ElectLeadersRequest;
@@ -78,9 +80,11 @@ final class UncleanElections implements FocusScenario {
     private void startClients() {
         world = stage.universe().host("unclean-client").boot(1);
         String timeoutMs = "" + stage.profile().load().requestTimeoutMs();
-        producer = Producer.open(world, Map.of("bootstrap.servers", stage.bootstrap(), "request.timeout.ms", timeoutMs,
+        producer = PlainProducer.open(world,
+                Map.of("bootstrap.servers", stage.bootstrap(), "request.timeout.ms", timeoutMs,
                 "delivery.timeout.ms", "" + stage.profile().load().deliveryTimeoutMs()));
-        consumer = Consumer.open(world, Map.of("bootstrap.servers", stage.bootstrap(), "request.timeout.ms", timeoutMs,
+        consumer = PlainConsumer.open(world,
+                Map.of("bootstrap.servers", stage.bootstrap(), "request.timeout.ms", timeoutMs,
                 "auto.offset.reset", "earliest"));
         consumer.assign(List.copyOf(ledgers.keySet()));
         world.loops().data(0).insist(this::turn);

@@ -10,6 +10,7 @@ import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Ids;
 import moldau.trials.twins.TwinStory.Habit;
@@ -38,7 +39,7 @@ final class HabitWriter {
         this.habit = habit;
         this.partitions = partitions;
         this.world = universe.host("writer-" + topic(habit)).boot(1);
-        this.producer = Producer.open(world, Map.of("bootstrap.servers", cluster.bootstrap(), "acks", habit.acks,
+        this.producer = PlainProducer.open(world, Map.of("bootstrap.servers", cluster.bootstrap(), "acks", habit.acks,
                 "enable.idempotence", "" + (habit == Habit.IDEMPOTENT)));
         world.loops().data(0).insist(() -> producer.learn(topic(habit)));
     }

@@ -14,6 +14,7 @@ import moldau.base.Witness;
 import moldau.base.sim.SimDisk;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.log.LogName;
 import moldau.log.Logs;
 import moldau.wire.Uuid;
@@ -125,7 +126,7 @@ class BrokerRestartTest extends OneBrokerFixture {
     }
 
     private CompletableFuture<?> beginSend() {
-        Producer producer = Producer.open(clients, Map.of("bootstrap.servers", "broker:9092"));
+        Producer producer = PlainProducer.open(clients, Map.of("bootstrap.servers", "broker:9092"));
         producer.learn(TOPIC);
         await(() -> producer.knows(TOPIC));
         return producer.send(new Event(TOPIC, 0, Event.NOW, null, new byte[10], List.of()));

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.engine.share.ShareWorker;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.batch.Header;
@@ -159,7 +160,7 @@ class DelayedJobsKeptTest extends TieredNodeFixture {
                 .withReplicationFactor((short) -1)
                 .withConfigs(pairs(topicSettings).map(it -> new CreateTopicsRequest.Config(it[0], it[1])).toList())
                 .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, List.of(2, 1)))));
-        producer = Producer.open(clients, Map.of("bootstrap.servers", "node:9092", "linger.ms", "50"));
+        producer = PlainProducer.open(clients, Map.of("bootstrap.servers", "node:9092", "linger.ms", "50"));
         producer.learn(TOPIC);
     }
 

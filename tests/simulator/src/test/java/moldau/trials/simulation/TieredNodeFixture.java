@@ -21,6 +21,7 @@ import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.client.Producer;
 import moldau.client.config.AdminSettings;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.net.Links;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
@@ -102,7 +103,7 @@ abstract class TieredNodeFixture {
         var created = (CreateTopicsResponse) ask(
                 CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(10_000));
         topicId = created.topics().getFirst().topicId();
-        Producer producer = Producer.open(clients, Map.of("bootstrap.servers", "node:9092", "batch.size", "0"));
+        Producer producer = PlainProducer.open(clients, Map.of("bootstrap.servers", "node:9092", "batch.size", "0"));
         producer.learn(TOPIC);
         await(() -> producer.knows(TOPIC));
         return producer;

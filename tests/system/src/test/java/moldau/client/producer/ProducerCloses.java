@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.test.ExploredNode;
 import moldau.trials.threads.Together;
 
@@ -36,7 +37,7 @@ public final class ProducerCloses implements Runnable {
         private final List<Pending> accepted = new CopyOnWriteArrayList<>();
 
         Round(ExploredNode node, SecondClose second) {
-            this.producer = Producer.open(node.clients, ExploredNode.settings("linger.ms=0"));
+            this.producer = PlainProducer.open(node.clients, ExploredNode.settings("linger.ms=0"));
             this.second = second;
         }
 

@@ -14,11 +14,11 @@ import java.util.concurrent.Future;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import moldau.base.metrics.Reading;
-import moldau.client.Consumer;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.ConfigOp;
 import moldau.client.engine.admin.TopicSpec;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.trials.kit.TestNode;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -60,7 +60,7 @@ class KilledConsumerTest {
     }
 
     private Member ours(String group, String protocol, boolean saysThatItStays) {
-        Consumer consumer = Consumer.open(settings(group, protocol));
+        PlainConsumer consumer = PlainConsumer.open(settings(group, protocol));
         consumer.subscribe(List.of("t"));
         return new Member(() -> {
             consumer.poll(Duration.ofMillis(20));

@@ -33,6 +33,7 @@ import moldau.client.consumer.ConsumerRebalanceListener;
 import moldau.client.consumer.KafkaConsumer;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.client.producer.RecordMetadata;
@@ -429,7 +430,7 @@ class ThrowingPluginsTest {
             assertEquals(futures.size(), callbacks.get());
             var partition = List.of(new TopicPartition(name, 0));
             var values = new ArrayList<String>();
-            try (var reader = moldau.client.Consumer.open(Map.of("bootstrap.servers", node.bootstrap(),
+            try (var reader = PlainConsumer.open(Map.of("bootstrap.servers", node.bootstrap(),
                     "isolation.level", "read_committed", "auto.offset.reset", "earliest", "fetch.max.wait.ms", "20"))) {
                 reader.assign(partition);
                 long end = reader.admin().offsets().at(Map.of(partition.getFirst(), AdminOffsets.LATEST), (byte) 0)

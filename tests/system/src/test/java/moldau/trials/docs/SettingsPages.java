@@ -23,7 +23,7 @@ import moldau.client.config.AdminSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.IgnoredClientSettings;
 import moldau.client.config.ProducerSettings;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 
 /// Writes the reference of settings from the tables in which the code declares them.
 final class SettingsPages {

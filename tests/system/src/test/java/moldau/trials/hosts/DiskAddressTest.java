@@ -11,8 +11,8 @@ import java.util.Map;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.copy.SnapshotRestore.Outcome;
 import moldau.broker.metadata.Format;
+import moldau.server.NodeServer;
 import moldau.server.NodeStorage;
-import moldau.server.Server;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 import moldau.trials.kit.Await;
@@ -40,10 +40,10 @@ class DiskAddressTest {
         broker.putAll(Map.of("sasl.enabled.mechanisms", "PLAIN", "sasl.mechanism.inter.broker.protocol", "PLAIN",
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain"
                         + ".PlainLoginModule required username=\"node\" password=\"tea\" user_node=\"tea\";"));
-        try (var _ = Server.start(formatted(controller(quorum)))) {
-            Server.start(formatted(broker)).close();
+        try (var _ = NodeServer.start(formatted(controller(quorum)))) {
+            NodeServer.start(formatted(broker)).close();
             broker.put("security.inter.broker.protocol", "SASL_PLAINTEXT");
-            Server.start(broker).close();
+            NodeServer.start(broker).close();
         }
 
         assertEquals("broker 127.0.0.1 " + (port + 1) + "\n", Files.readString(dir.resolve("2/moldau-address")));
@@ -53,7 +53,7 @@ class DiskAddressTest {
     @Test
     void aRestoreInPlaceMayFollowOneAsASeparateCluster() {
         Path log = dir.resolve("1/__cluster_metadata-0/00000000000000000000.log");
-        try (var _ = Server.start(formatted(controller(FreePort.next())))) {
+        try (var _ = NodeServer.start(formatted(controller(FreePort.next())))) {
             Await.until("the controller's registration",
                     () -> Files.readString(log, StandardCharsets.ISO_8859_1).contains("127.0.0.1"));
         }

@@ -22,7 +22,7 @@ import moldau.registry.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.trials.kit.FreePort;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -48,8 +48,8 @@ class FarMirrorBenchmark {
         int targetPort = FreePort.next();
         try (var toSource = new FarPort(sourcePort, ROUND_TRIP); var toTarget = new FarPort(targetPort, ROUND_TRIP);
                 var nodes = new MirrorNodes()) {
-            Server source = start(nodes, home.resolve("source"), sourcePort, toSource);
-            Server target = start(nodes, home.resolve("target"), targetPort, toTarget);
+            NodeServer source = start(nodes, home.resolve("source"), sourcePort, toSource);
+            NodeServer target = start(nodes, home.resolve("target"), targetPort, toTarget);
             try (var toRegistry = new FarPort(URI.create(source.consoleAddress().orElseThrow()).getPort(), ROUND_TRIP);
                     ClusterAdmin there = ClusterAdmin.open(source.clientSettings());
                     ClusterAdmin here = ClusterAdmin.open(target.clientSettings())) {
@@ -70,7 +70,7 @@ class FarMirrorBenchmark {
         }
     }
 
-    private static Server start(MirrorNodes nodes, Path directory, int port, FarPort far) {
+    private static NodeServer start(MirrorNodes nodes, Path directory, int port, FarPort far) {
         String near = "PLAINTEXT://127.0.0.1:" + FreePort.next();
         return nodes.start(directory, "", Map.of(
                 "listeners", near + ",CONTROLLER://127.0.0.1:" + FreePort.next() + ",FAR://127.0.0.1:" + port,
@@ -78,11 +78,11 @@ class FarMirrorBenchmark {
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,FAR:PLAINTEXT"));
     }
 
-    private static RegistryClient registry(Server of) {
+    private static RegistryClient registry(NodeServer of) {
         return new RegistryClient(new RemoteRegistry(of.consoleAddress().orElseThrow()));
     }
 
-    private static void fill(Server source, ClusterAdmin admin) {
+    private static void fill(NodeServer source, ClusterAdmin admin) {
         NAMES.forEach(each -> admin.topics().create(new TopicSpec(each, PARTITIONS_EACH, (short) 1, Map.of()), false));
         try (var producer = new MirrorSide(source.bootstrapServers()).producer()) {
             for (String topic : NAMES) {

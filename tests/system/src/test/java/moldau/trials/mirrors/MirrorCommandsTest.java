@@ -38,7 +38,7 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SubjectVersion;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.trials.kit.FreePort;
 import moldau.wire.ScramMechanism;
 import moldau.wire.message.CreateAclsRequest;
@@ -84,12 +84,12 @@ class MirrorCommandsTest {
         nodes.close();
     }
 
-    private Server start(String name, String moreListeners, Map<String, String> more) {
+    private NodeServer start(String name, String moreListeners, Map<String, String> more) {
         return nodes.start(home.resolve(name), moreListeners, more);
     }
 
     /// Returns the page once it has `text`. On a busy machine the console may answer in part, or with an error.
-    private static String awaitPage(Server server, String path, String text) throws Exception {
+    private static String awaitPage(NodeServer server, String path, String text) throws Exception {
         URI page = URI.create(server.consoleAddress().orElseThrow()).resolve(path);
         var last = new AtomicReference<String>();
         await(() -> text + " in " + last, () -> {
@@ -113,9 +113,9 @@ class MirrorCommandsTest {
                 "" + Files.writeString(home.resolve("key.pem"),
                         authority.issue(Authority.Spec.of("CN=broker", "127.0.0.1")).bothPem())));
         var source = new MirrorSide(start("source", ",OUT://127.0.0.1:" + port, secure).bootstrapServers());
-        Server copy = start("target", "", AUTHORIZER);
+        NodeServer copy = start("target", "", AUTHORIZER);
         var target = new MirrorSide(copy.bootstrapServers());
-        Server hosted = start("registry", "", Map.of());
+        NodeServer hosted = start("registry", "", Map.of());
         var schemas = new RegistryClient(new RemoteRegistry(hosted.consoleAddress().orElseThrow()));
         var schema = SchemaDefinition.of(new JsonFields(Map.of("schema", "\"string\"")));
         schemas.setMode("", "IMPORT", true);
@@ -183,7 +183,7 @@ class MirrorCommandsTest {
     }
 
     /// What the protocol, the console, the log, a backup and a dump of the metadata log say about the settings.
-    private String everythingShown(Server server, MirrorSide side) throws Exception {
+    private String everythingShown(NodeServer server, MirrorSide side) throws Exception {
         var shown = new StringBuilder(side.moldau("cluster", "extensions").text());
         try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", side.address()))) {
             shown.append(admin.configs().of(AdminConfigs.BROKER, "", null))
@@ -205,9 +205,9 @@ class MirrorCommandsTest {
 
     @Test
     void aSecondMirrorLeavesAMovedApplicationAloneAndNamesTheSchemas() throws Exception {
-        Server old = start("source", "", AUTHORIZER);
+        NodeServer old = start("source", "", AUTHORIZER);
         var source = new MirrorSide(old.bootstrapServers());
-        Server copy = start("target", "", AUTHORIZER);
+        NodeServer copy = start("target", "", AUTHORIZER);
         var target = new MirrorSide(copy.bootstrapServers());
         assertEquals(1, register(old, "string"));
         source.moldau("topic", "create", "shop.orders", "logs", "-p", "1").orFail();
@@ -268,12 +268,12 @@ class MirrorCommandsTest {
     @Test
     void importedSchemasKeepTheirGuidsAndLeaveTheNextIdsToTheSource() throws Exception {
         var guid = UUID.fromString("11111111-2222-3333-4444-555555555555");
-        Server old = start("source", "", Map.of());
+        NodeServer old = start("source", "", Map.of());
         var source = new MirrorSide(old.bootstrapServers());
         var hosted = new RegistryClient(new RemoteRegistry(old.consoleAddress().orElseThrow()));
         var schema = SchemaDefinition.of(new JsonFields(Map.of("schema", "\"string\"")));
         int id = hosted.register("orders-value", schema, false, Map.of()).id();
-        Server copy = start("target", "", Map.of());
+        NodeServer copy = start("target", "", Map.of());
         var target = new MirrorSide(copy.bootstrapServers());
         target.moldau("mirror", "create", "old", "--from", source.address(),
                 "--schemas-from", old.consoleAddress().orElseThrow()).orFail();
@@ -313,7 +313,7 @@ class MirrorCommandsTest {
 
     @Test
     void theConsoleFailsOver() throws Exception {
-        Server server = start("target", "", Map.of());
+        NodeServer server = start("target", "", Map.of());
         var target = new MirrorSide(server.bootstrapServers());
         // A paused mirror connects to nothing.
         try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", target.address()))) {

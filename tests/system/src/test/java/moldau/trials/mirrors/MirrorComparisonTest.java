@@ -27,7 +27,7 @@ import moldau.client.engine.admin.ConfigOp;
 import moldau.client.engine.admin.TopicSpec;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.wire.message.CreateAclsRequest;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -52,8 +52,8 @@ class MirrorComparisonTest {
     @TempDir
     Path home;
     private final MirrorNodes nodes = new MirrorNodes();
-    private Server old;
-    private Server copy;
+    private NodeServer old;
+    private NodeServer copy;
     private MirrorSide source;
     private MirrorSide target;
 

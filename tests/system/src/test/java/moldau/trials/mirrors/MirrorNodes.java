@@ -10,7 +10,7 @@ import moldau.registry.json.JsonFields;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.trials.kit.FreePort;
 
 /// Clusters of one node each, in this process.
@@ -18,17 +18,17 @@ final class MirrorNodes implements AutoCloseable {
     static final Map<String, String> AUTHORIZER = Map.of("super.users", "User:ANONYMOUS;User:mirror",
             "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
 
-    private final List<Server> servers = new ArrayList<>();
+    private final List<NodeServer> servers = new ArrayList<>();
 
-    Server start(Path directory, String moreListeners, Map<String, String> more) {
-        servers.add(Server.startDevelopment(settings(directory, moreListeners, more)));
+    NodeServer start(Path directory, String moreListeners, Map<String, String> more) {
+        servers.add(NodeServer.startDevelopment(settings(directory, moreListeners, more)));
         return servers.getLast();
     }
 
     /// Starts a cluster with a given id.
-    Server start(Path directory, Map<String, String> more, String clusterId) {
+    NodeServer start(Path directory, Map<String, String> more, String clusterId) {
         var read = (NodeSettings.Read.Good) NodeSettings.development(settings(directory, "", more));
-        servers.add(Server.launch(read.node(), clusterId));
+        servers.add(NodeServer.launch(read.node(), clusterId));
         return servers.getLast().awaitReady();
     }
 
@@ -43,13 +43,13 @@ final class MirrorNodes implements AutoCloseable {
     }
 
     /// Registers a primitive Avro type under a subject of its own, and returns its id.
-    static int register(Server at, String type) {
+    static int register(NodeServer at, String type) {
         return new RegistryClient(new RemoteRegistry(at.consoleAddress().orElseThrow())).register(type + "-value",
                 SchemaDefinition.of(new JsonFields(Map.of("schema", '"' + type + '"'))), false, Map.of()).id();
     }
 
     @Override
     public void close() {
-        servers.reversed().forEach(Server::close);
+        servers.reversed().forEach(NodeServer::close);
     }
 }

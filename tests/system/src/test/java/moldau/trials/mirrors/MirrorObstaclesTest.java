@@ -11,7 +11,7 @@ import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.ConfigOp;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.wire.mirror.MirrorDefinition;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -28,8 +28,8 @@ class MirrorObstaclesTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     private final MirrorNodes nodes = new MirrorNodes();
-    private Server old;
-    private Server copy;
+    private NodeServer old;
+    private NodeServer copy;
     private MirrorSide source;
     private MirrorSide target;
 

@@ -15,7 +15,7 @@ import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.wire.Errors;
 import moldau.wire.message.JoinGroupRequest;
 import moldau.wire.message.JoinGroupResponse;
@@ -41,11 +41,12 @@ class SchemaIdsTest {
 
     @Test
     void copiesKeepApartFromTheirSourceAndFromEachOther() throws Exception {
-        Server source = start("source");
+        NodeServer source = start("source");
         new MirrorSide(source.bootstrapServers()).moldau("topic", "create", "orders", "-p", "1").orFail();
-        Server withoutSchemas = promotedCopy(source, "early");
+        NodeServer withoutSchemas = promotedCopy(source, "early");
         MirrorNodes.register(source, "string");
-        List<Server> all = List.of(source, withoutSchemas, promotedCopy(source, "east"), promotedCopy(source, "west"));
+        List<NodeServer> all = List.of(source, withoutSchemas, promotedCopy(source, "east"),
+                promotedCopy(source, "west"));
 
         for (String subject : List.of("prices-value", ":.later:prices-value")) {
             List<Integer> ids = all.stream().map(each -> register(each, subject)).toList();
@@ -57,7 +58,7 @@ class SchemaIdsTest {
 
     @Test
     void noIdIsGivenOutWhileAnotherRegistryRunsOnTheTopic() {
-        Server node = start("node");
+        NodeServer node = start("node");
         try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrapServers()))) {
             admin.topics().create(new TopicSpec("_schemas", 1, (short) 1, Map.of("cleanup.policy", "compact")), false);
             assertEquals(1, MirrorNodes.register(node, "string"));
@@ -74,7 +75,7 @@ class SchemaIdsTest {
 
     @Test
     void aRegistryThatHasAnotherTopicIsNoObstacle() {
-        Server node = start("node");
+        NodeServer node = start("node");
         try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrapServers()))) {
             joinAsRegistry(admin);
 
@@ -97,19 +98,19 @@ class SchemaIdsTest {
         return joined.memberId();
     }
 
-    private Server start(String name) {
+    private NodeServer start(String name) {
         return nodes.start(home.resolve(name), "", Map.of());
     }
 
-    private Server promotedCopy(Server source, String name) throws Exception {
-        Server copy = start(name);
+    private NodeServer promotedCopy(NodeServer source, String name) throws Exception {
+        NodeServer copy = start(name);
         var side = new MirrorSide(copy.bootstrapServers());
         side.moldau("mirror", "create", "old", "--from", source.bootstrapServers()).orFail();
         side.moldau("mirror", "promote", "old", "--still", "0s").orFail();
         return copy;
     }
 
-    private static int register(Server at, String subject) {
+    private static int register(NodeServer at, String subject) {
         return new RegistryClient(new RemoteRegistry(at.consoleAddress().orElseThrow())).register(
                 subject, SchemaDefinition.of(new JsonFields(Map.of("schema", "\"long\""))), false, Map.of()).id();
     }

@@ -196,7 +196,7 @@ class SaslTest {
             admin.expireDelegationToken(token.hmac(), new ExpireDelegationTokenOptions().expiryTimePeriodMs(-1))
                     .expiryTimestamp().get();
             try (var bearer = ClusterAdmin.open(byToken)) {
-                assertThrows(Refused.class, bearer::topics);
+                assertThrows(Refused.class, bearer.topics()::list);
             }
         }
     }

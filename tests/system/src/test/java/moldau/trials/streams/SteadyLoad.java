@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntPredicate;
 import moldau.client.Consumer;
 import moldau.client.Event;
-import moldau.client.Murmur2;
 import moldau.client.Producer;
 import moldau.client.Received;
+import moldau.client.engine.producer.Murmur2;
 
 /// Writes records for random keys to `in` at a fixed rate, and notes when committed results come in `out`.
 final class SteadyLoad implements AutoCloseable {

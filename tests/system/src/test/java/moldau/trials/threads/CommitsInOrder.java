@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.test.ExploredNode;
 
 /// A consumer commits while its connections break and another thread wakes it. The last commit stands, callbacks run in
@@ -32,7 +32,8 @@ public final class CommitsInOrder implements Runnable {
     }
 
     private void round(ExploredNode node, boolean breaks) {
-        var consumer = Consumer.open(node.clients, ExploredNode.settings("group.id=g", "enable.auto.commit=false"));
+        var consumer = PlainConsumer.open(node.clients,
+                ExploredNode.settings("group.id=g", "enable.auto.commit=false"));
         consumer.beforeEachWait(() -> {
             if (isWoken.getAndSet(false)) throw new CancellationException();
         });
@@ -55,7 +56,7 @@ public final class CommitsInOrder implements Runnable {
         Together.run(close, close);
     }
 
-    private void wakeWhileNobodyAnswers(ExploredNode node, Consumer consumer) {
+    private void wakeWhileNobodyAnswers(ExploredNode node, PlainConsumer consumer) {
         node.network.holdResponses(true);
         Together.run(() -> {
             try {
@@ -71,7 +72,7 @@ public final class CommitsInOrder implements Runnable {
         node.network.holdResponses(false);
     }
 
-    private void commitLater(Consumer consumer) {
+    private void commitLater(PlainConsumer consumer) {
         long next = ++offset;
         asked.add(next);
         consumer.commitOffsetsAsync(Map.of(PARTITION, new OffsetAndMetadata(next)), _ -> told.add(next));

@@ -8,11 +8,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.engine.share.ShareWorker;
 import moldau.test.ExploredNode;
 import moldau.trials.threads.Together.Part;
@@ -30,8 +31,8 @@ public final class LoopsWakeEachOther implements Runnable {
     public void run() {
         try (var node = new ExploredNode(3, PARTITIONS)) {
             var producerWorld = new ExploredWorld(node.network);
-            Producer producer = Producer.open(producerWorld, ExploredNode.settings("linger.ms=0", "batch.size=1"));
-            Consumer consumer = Consumer.open(node.clients, ExploredNode.settings(LONG_POLL));
+            Producer producer = PlainProducer.open(producerWorld, ExploredNode.settings("linger.ms=0", "batch.size=1"));
+            PlainConsumer consumer = PlainConsumer.open(node.clients, ExploredNode.settings(LONG_POLL));
             consumer.assign(IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition("t", i)).toList());
             consumer.assignment().forEach(each -> consumer.seek(each, 0));
             var worker = new ShareWorker<>(node.clients, ExploredNode.settings(LONG_POLL, "group.id=queue"),

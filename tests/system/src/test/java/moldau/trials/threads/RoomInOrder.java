@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Sent;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.test.ExploredNode;
 
 /// Threads wait for room in a full producer, a large record first. They are served in their order, although the later
@@ -20,7 +21,7 @@ public final class RoomInOrder implements Runnable {
     @Override
     public void run() {
         try (var node = new ExploredNode(1, 1); var producer =
-                Producer.open(node.clients, ExploredNode.settings("buffer.memory=4096", "linger.ms=0"))) {
+                PlainProducer.open(node.clients, ExploredNode.settings("buffer.memory=4096", "linger.ms=0"))) {
             send(producer, 1).join();
             for (int i = 0; i < ROUNDS; i++) round(node, producer);
         }

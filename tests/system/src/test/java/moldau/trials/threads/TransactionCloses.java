@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
@@ -14,6 +13,8 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.test.ExploredNode;
 
 /// One thread ends a transaction while two close its producer. The record is committed exactly if the commit has said
@@ -34,7 +35,7 @@ public final class TransactionCloses implements Runnable {
 
     /// Most rounds hold the commit's response back, so that the closes begin just as it arrives.
     private void round(ExploredNode node, int number) {
-        Producer producer = Producer.open(node.clients, ExploredNode.settings("transactional.id=id" + number));
+        Producer producer = PlainProducer.open(node.clients, ExploredNode.settings("transactional.id=id" + number));
         producer.initTransactions();
         producer.send(new Event(PARTITION.topic(), 0, 1, null, new byte[] {(byte) number}, List.of()));
         boolean isHeld = number % 4 != 0;
@@ -65,7 +66,8 @@ public final class TransactionCloses implements Runnable {
 
     private static List<Integer> read(ExploredNode node) {
         List<Integer> found = new ArrayList<>();
-        try (Consumer consumer = Consumer.open(node.clients, ExploredNode.settings("isolation.level=read_committed"))) {
+        try (PlainConsumer consumer = PlainConsumer.open(node.clients,
+                ExploredNode.settings("isolation.level=read_committed"))) {
             consumer.assign(List.of(PARTITION));
             consumer.seek(PARTITION, 0);
             Together.run(() -> {

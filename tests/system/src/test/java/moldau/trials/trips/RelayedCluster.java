@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.broker.config.NodeSettings;
 import moldau.client.net.Wait;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.trials.kit.FreePort;
 import moldau.wire.Uuid;
 
@@ -41,7 +41,7 @@ final class RelayedCluster implements AutoCloseable {
             share.coordinator.state.topic.num.partitions=1
             """;
 
-    private final List<Server> nodes = new ArrayList<>();
+    private final List<NodeServer> nodes = new ArrayList<>();
     private final String clusterId = Uuid.random(1, FreePort.next()).toString();
     private final String controller = HOST + FreePort.next();
     private final Path home;
@@ -67,9 +67,9 @@ final class RelayedCluster implements AutoCloseable {
             Path file = Files.write(home.resolve(id + ".properties"),
                     settings.entrySet().stream().map(Object::toString).toList());
             CommandRun.succeeded(home, "kafka-storage", "format", "-t", clusterId, "-c", file.toString());
-            nodes.add(Server.launch(((NodeSettings.Read.Good) NodeSettings.read(settings)).node(), ""));
+            nodes.add(NodeServer.launch(((NodeSettings.Read.Good) NodeSettings.read(settings)).node(), ""));
         }
-        nodes.forEach(Server::awaitReady);
+        nodes.forEach(NodeServer::awaitReady);
         awaitMetadata();
     }
 
@@ -98,6 +98,6 @@ final class RelayedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.reversed().forEach(Server::kill);
+        nodes.reversed().forEach(NodeServer::kill);
     }
 }

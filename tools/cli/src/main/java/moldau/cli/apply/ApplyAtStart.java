@@ -13,7 +13,7 @@ import moldau.client.net.Wait;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.store.SchemaStore;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,7 @@ public final class ApplyAtStart {
     }
 
     /// Call this as soon as the node is launched, before it has clients.
-    public void announce(Server server) {
+    public void announce(NodeServer server) {
         server.node().startupFile().reserve(file.topicNames());
         server.node().startupFile().setBeingApplied(true);
     }
@@ -41,7 +41,7 @@ public final class ApplyAtStart {
     /// Applies the file on a background thread, because the other nodes may not be started until this one is up.
     ///
     /// @param expectsOthers false if further brokers are added by hand, so that waiting for them is useless
-    public void begin(Server server, boolean expectsOthers) {
+    public void begin(NodeServer server, boolean expectsOthers) {
         int brokers = !expectsOthers ? 1
                 : server.node().settings().settings().get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR);
         StartupFile state = server.node().startupFile();

@@ -7,7 +7,7 @@ import moldau.base.os.QueuedOutput;
 import moldau.broker.Node;
 import moldau.cli.local.NodeFile;
 import moldau.cli.terminal.Exit;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,11 +20,11 @@ final class Ending {
     /// The shorter shutdown timeout for a node that never became ready, and so has little to flush.
     private static final int STARTING_SECONDS_MAX = 30;
 
-    private final Server server;
+    private final NodeServer server;
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    Ending(Server server) {
+    Ending(NodeServer server) {
         this.server = server;
     }
 

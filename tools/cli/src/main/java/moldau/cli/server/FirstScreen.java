@@ -6,7 +6,7 @@ import moldau.broker.Node;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.terminal.ShellWords;
 import moldau.cli.terminal.Terminal;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.server.Version;
 
 /// What a node that was given no file prints once clients can use it: where it is, how long it took, and
@@ -15,7 +15,7 @@ final class FirstScreen {
     private FirstScreen() {}
 
     /// @param securing null for a node that everybody may come in to
-    static void print(Terminal terminal, Server server, Securing securing, boolean isDevelopment, long tookMs) {
+    static void print(Terminal terminal, NodeServer server, Securing securing, boolean isDevelopment, long tookMs) {
         PrintStream out = terminal.out();
         Node node = server.node();
         String kafka = server.bootstrapServers();

@@ -14,7 +14,7 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Wait;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,10 +29,10 @@ final class QuorumEntry {
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int TRIES_A_WARNING = 40;
 
-    private final Server server;
+    private final NodeServer server;
     private final Path marker;
 
-    private QuorumEntry(Server server, Path marker) {
+    private QuorumEntry(NodeServer server, Path marker) {
         this.server = server;
         this.marker = marker;
     }
@@ -40,7 +40,7 @@ final class QuorumEntry {
     /// Joins the quorum if the marker file [NewNode#JOINS_QUORUM] exists next to the node's configuration file.
     ///
     /// @param file the node's configuration file; null if it has none
-    static void ifWished(Server server, String file) {
+    static void ifWished(NodeServer server, String file) {
         if (file == null) return;
         Path marker = Path.of(file).resolveSibling(NewNode.JOINS_QUORUM);
         var settings = server.node().settings();

@@ -32,7 +32,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.server.EndpointRefused;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.server.Version;
 import moldau.server.watch.NodeBalancer;
 import org.slf4j.LoggerFactory;
@@ -83,7 +83,7 @@ public final class ServerStart {
     }
 
     /// Returns when clients can use the node.
-    static Server launch(Terminal terminal, Arguments given) {
+    static NodeServer launch(Terminal terminal, Arguments given) {
         check(given);
         LogStream.STANDARD_OUTPUT.choose();
         LogProvider.install();
@@ -107,7 +107,7 @@ public final class ServerStart {
         log(environment, isDevelopment, settings);
         Started started =
                 start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given.has("--format"), apply);
-        Server server = started.server();
+        NodeServer server = started.server();
         if (!undelete.isEmpty()) DevelopmentUndelete.remember(settings);
         QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
@@ -163,7 +163,7 @@ public final class ServerStart {
     }
 
     /// @param tookMs until clients could use it
-    private record Started(Server server, long tookMs) {}
+    private record Started(NodeServer server, long tookMs) {}
 
     /// @param apply null without `--apply`
     private static Started start(
@@ -172,7 +172,7 @@ public final class ServerStart {
         try {
             if (formats) FirstFormat.ifEmpty(settings, clusterId);
             prepareCodecs(settings);
-            Server server = Server.launch(settings, clusterId);
+            NodeServer server = NodeServer.launch(settings, clusterId);
             if (apply != null) apply.announce(server);
             ending = new Ending(server);
             // A client of the node's services has failed. Its service opens another.

@@ -16,7 +16,7 @@ import moldau.base.os.FileTree;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 
 /// `moldau train COMMAND...`, hidden: a node in a temporary folder does what `COMMAND HOST:PORT` asks of it,
 /// so that the JVM learns which classes a start needs and keeps them ready (`-XX:AOTCacheOutput`, JEP 514).
@@ -80,7 +80,7 @@ public final class Training {
             exit = commands.run(silent(), List.of("kafka-storage", "format", "-t", CLUSTER_ID, "-c", broker));
         }
         if (exit != Exit.OK) return exit;
-        try (Server first = start("-c", combined); Server _ = start("-c", broker)) {
+        try (NodeServer first = start("-c", combined); NodeServer _ = start("-c", broker)) {
             return run(commands, MOVES, first.bootstrapServers().split(",")[0]);
         }
     }
@@ -94,12 +94,12 @@ public final class Training {
         }
     }
 
-    private static Server start(String... words) {
+    private static NodeServer start(String... words) {
         return ServerStart.launch(silent(), ServerStart.grammar().read(List.of(words)));
     }
 
     private static int serve(Path folder, List<String> command) throws IOException, InterruptedException {
-        try (Server server = start("--port", "0", "--set", "log.dirs=" + folder.resolve("data"),
+        try (NodeServer server = start("--port", "0", "--set", "log.dirs=" + folder.resolve("data"),
                 "--set", "moldau.http.listeners=http://127.0.0.1:0")) {
             var visit = new ArrayList<>(command);
             visit.add(server.bootstrapServers());

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.client.net.Wait;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.state.cluster.ClusterImage;
 
 /// The part of [Training] in which three nodes replicate, and the active controller is killed and restarted. Failover
@@ -27,7 +27,7 @@ final class TrainingCluster implements AutoCloseable {
 
     private final TrainingFiles files;
     /// The nodes in id order, starting with node 1.
-    private final List<Server> nodes = new ArrayList<>();
+    private final List<NodeServer> nodes = new ArrayList<>();
     private Process applications;
 
     TrainingCluster(Path folder) throws IOException {
@@ -37,7 +37,7 @@ final class TrainingCluster implements AutoCloseable {
     void run() throws IOException, InterruptedException {
         for (int id = 1; id <= NODES; id++) nodes.add(launch(id));
         await("start", () -> nodes.stream().allMatch(each -> each.node().ready().isDone()));
-        nodes.forEach(Server::awaitReady);
+        nodes.forEach(NodeServer::awaitReady);
         long watchBeginsNanos = System.nanoTime() + WATCH_BEGINS_MS * 1_000_000L;
         await("register its brokers", () -> nodes.stream().allMatch(each -> isWhole(each.node().image())));
         startApplications();
@@ -70,7 +70,7 @@ final class TrainingCluster implements AutoCloseable {
     }
 
     private int activeController() {
-        return nodes.stream().map(Server::node).max(Comparator.comparingInt(Node::leadsQuorumIn)).orElseThrow()
+        return nodes.stream().map(NodeServer::node).max(Comparator.comparingInt(Node::leadsQuorumIn)).orElseThrow()
                 .settings().nodeId();
     }
 
@@ -82,14 +82,14 @@ final class TrainingCluster implements AutoCloseable {
                         .allMatch(each -> each.isr().size() == NODES);
     }
 
-    private Server launch(int id) throws IOException {
+    private NodeServer launch(int id) throws IOException {
         String count = Integer.toString(NODES);
         Path file = files.combined(id, Map.of("controller.quorum.voters", files.voters(), "min.insync.replicas", "2",
                 "offsets.topic.num.partitions", count, "transaction.state.log.num.partitions", count,
                 "group.initial.rebalance.delay.ms", "0"));
         NodeSettings settings = NodeOptions.read(ServerStart.grammar().read(List.of("-c", file.toString())), Map.of());
         FirstFormat.ifEmpty(settings, TrainingFiles.CLUSTER_ID);
-        return Server.launch(settings, "");
+        return NodeServer.launch(settings, "");
     }
 
     private String addresses(String listener) {
@@ -108,6 +108,6 @@ final class TrainingCluster implements AutoCloseable {
     @Override
     public void close() {
         if (applications != null) applications.destroyForcibly();
-        nodes.forEach(Server::kill);
+        nodes.forEach(NodeServer::kill);
     }
 }

@@ -10,10 +10,11 @@ import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.WholeBatches;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.consumer.RecordTimes;
+import moldau.client.engine.consumer.WholeBatches;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
@@ -165,8 +166,8 @@ public final class ClusterClients implements AutoCloseable {
     }
 
     /// @param chosen settings that options stand for: they beat those of the connection
-    public Consumer consumer(Map<String, String> chosen) {
-        return Consumer.open(with(chosen));
+    public PlainConsumer consumer(Map<String, String> chosen) {
+        return PlainConsumer.open(with(chosen));
     }
 
     /// As above, for a consumer that reads only timestamps. It commits nothing, even if the connection names a group.
@@ -177,8 +178,8 @@ public final class ClusterClients implements AutoCloseable {
     }
 
     /// As above, for a consumer that hands out whole batches.
-    public Consumer batchConsumer(Map<String, String> chosen, WholeBatches<?> shape) {
-        return Consumer.openForBatches(with(chosen), shape);
+    public PlainConsumer batchConsumer(Map<String, String> chosen, WholeBatches<?> shape) {
+        return PlainConsumer.openForBatches(with(chosen), shape);
     }
 
     /// What a command likes better than a client's default, for the clients that are opened from now on. What the

@@ -12,10 +12,10 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.consumer.AcknowledgeType;
+import moldau.client.engine.consumer.Shape;
 import moldau.client.engine.share.ShareWorker;
 
 /// Prints records as a member of a share group. It acquires no more records than it will print, and acknowledges a

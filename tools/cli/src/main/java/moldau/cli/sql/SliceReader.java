@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import moldau.cli.sql.TopicSource.Slice;
-import moldau.client.Consumer;
 import moldau.client.Refused;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.stored.ShortRanges;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
@@ -28,7 +28,7 @@ final class SliceReader implements AutoCloseable {
     private final Queue<Slice> slices;
     private final RowMaker maker;
     private final BatchRows current;
-    private final Consumer consumer;
+    private final PlainConsumer consumer;
     private final Queue<Batch> batches = new ArrayDeque<>();
     /// Holds the batches of one poll, because the consumer uses its own buffers again.
     private ByteBuffer copies = ByteBuffer.allocate(0);

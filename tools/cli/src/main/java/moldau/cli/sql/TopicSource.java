@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.ReadAsOptions;
-import moldau.client.Consumer;
 import moldau.client.TopicPartition;
-import moldau.client.WholeBatches;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.ListedOffset;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.consumer.WholeBatches;
 import moldau.client.engine.stored.TimeLookup;
 import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.RecordDecoder;
@@ -92,7 +92,7 @@ final class TopicSource {
         return slices;
     }
 
-    synchronized Consumer consumer(WholeBatches<?> shape, int batchesMax) {
+    synchronized PlainConsumer consumer(WholeBatches<?> shape, int batchesMax) {
         return cluster.batchConsumer(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none",
                 "enable.auto.commit", "false", "max.poll.records", Integer.toString(batchesMax)), shape);
     }

@@ -15,13 +15,13 @@ import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
-import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.engine.consumer.PlainConsumer;
 import moldau.registry.record.SearchBounds;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
@@ -140,7 +140,7 @@ public final class Consume {
         boolean commits = given.pairs("-X").containsKey("group.id");
         if (!commits) settings.put("enable.auto.commit", "false");
         cluster.prefer(OFFSET_RESET, hasEnd ? "none" : "earliest");
-        try (Consumer consumer = cluster.consumer(settings);
+        try (PlainConsumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             Map<TopicPartition, Long> to = to(reading.terminal, given, admin, consumer, partitions, span);
             if (to != null && span.to() == null) reading.explainEnds(to, ends);
@@ -176,7 +176,7 @@ public final class Consume {
     /// Where to stop in each partition; null to go on. Of several partitions some may never reach the end of a range,
     /// so there it is not waited for unless that is asked.
     private static Map<TopicPartition, Long> to(Terminal terminal, Arguments given, ClusterAdmin admin,
-            Consumer consumer, List<TopicPartition> partitions, Span span) {
+            PlainConsumer consumer, List<TopicPartition> partitions, Span span) {
         if (span.to() == null && !given.has("--exit")) return null;
         Map<TopicPartition, Long> to = span.to() == null
                 ? new TreeMap<>() : Span.offsets(terminal, admin, partitions, span.to());
@@ -195,7 +195,7 @@ public final class Consume {
         Session.choose(settings, given, "--from-beginning", OFFSET_RESET, reset);
         Session.choose(settings, given, "--latest", OFFSET_RESET, reset);
         if (!offsets(given).isEmpty()) Session.choose(settings, given, "--offset", OFFSET_RESET, reset);
-        try (Consumer consumer = cluster.consumer(settings);
+        try (PlainConsumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             boolean[] isMember = {false};
             var listener = new RebalanceListener() {
@@ -257,7 +257,7 @@ public final class Consume {
             if (wanted < first) say("% " + partition + ": offsets " + wanted + " to " + (first - 1) + " are deleted");
         }
 
-        private List<Received> next(Consumer consumer) {
+        private List<Received> next(PlainConsumer consumer) {
             try {
                 return consumer.poll(WAIT);
             } catch (Refused e) {
@@ -267,7 +267,7 @@ public final class Consume {
             }
         }
 
-        private void reset(Consumer consumer) {
+        private void reset(PlainConsumer consumer) {
             Map<TopicPartition, Long> ends = consumer.admin().offsets().at(List.copyOf(consumer.assignment()),
                     AdminOffsets.LATEST);
             consumer.beginningOffsets(consumer.assignment()).forEach((each, first) -> {
@@ -283,12 +283,12 @@ public final class Consume {
             return left > 0 && !stopping.isAsked();
         }
 
-        void poll(Consumer consumer, Duration wait) {
+        void poll(PlainConsumer consumer, Duration wait) {
             print(consumer, consumer.poll(wait), null);
         }
 
         /// @param to where to stop in each partition; null to go on
-        void until(Consumer consumer, Map<TopicPartition, Long> to) {
+        void until(PlainConsumer consumer, Map<TopicPartition, Long> to) {
             while (goesOn() && !isAt(consumer, to)) {
                 List<Received> records = next(consumer);
                 if (records.isEmpty()) Output.endIfUnread();
@@ -296,7 +296,7 @@ public final class Consume {
             }
         }
 
-        private static boolean isAt(Consumer consumer, Map<TopicPartition, Long> to) {
+        private static boolean isAt(PlainConsumer consumer, Map<TopicPartition, Long> to) {
             if (to == null) return false;
             for (TopicPartition each : consumer.assignment()) {
                 if (consumer.position(each) < to.getOrDefault(each, 0L)) return false;
@@ -304,7 +304,7 @@ public final class Consume {
             return true;
         }
 
-        private void print(Consumer consumer, List<Received> records, Map<TopicPartition, Long> to) {
+        private void print(PlainConsumer consumer, List<Received> records, Map<TopicPartition, Long> to) {
             // What was read and not printed is the next reader's.
             Map<TopicPartition, Long> unprinted = new TreeMap<>();
             TopicPartition at = null;
@@ -334,7 +334,7 @@ public final class Consume {
         }
 
         /// A group commits its positions as it leaves: where the registry fails, they go back to what is not printed.
-        private boolean print(Consumer consumer, Received record, List<Received> polled) {
+        private boolean print(PlainConsumer consumer, Received record, List<Received> polled) {
             try {
                 return printer.print(record);
             } catch (RegistryError e) {

@@ -22,7 +22,7 @@ import moldau.base.tls.Authority;
 import moldau.cli.Said;
 import moldau.cli.terminal.Exit;
 import moldau.client.engine.admin.ClusterAdmin;
-import moldau.server.Server;
+import moldau.server.NodeServer;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
@@ -49,7 +49,7 @@ class ApplyTest {
     private final Map<String, String> moreSettings = new HashMap<>();
     @TempDir
     Path directory;
-    private Server server;
+    private NodeServer server;
 
     @BeforeEach
     void start() throws IOException {
@@ -62,7 +62,7 @@ class ApplyTest {
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:ANONYMOUS", "offsets.topic.num.partitions", "1", "log.retention.hours", "48"));
         settings.putAll(moreSettings);
-        server = Server.startDevelopment(settings);
+        server = NodeServer.startDevelopment(settings);
     }
 
     @AfterEach

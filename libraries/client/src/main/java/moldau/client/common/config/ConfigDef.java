@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import moldau.base.settings.SecuritySettings;
 import moldau.client.common.config.types.Password;
+import moldau.client.config.TableDefinitions;
 
 /// The definitions of settings: their names, types, defaults and limits.
 ///

@@ -1,7 +1,7 @@
 package moldau.client.engine.admin;
 
 import java.util.List;
-import moldau.client.Assignor;
+import moldau.client.engine.group.Assignor;
 
 /// The members of a classic group, with their subscriptions and assignments. There are none unless the group is stable.
 /// Their user data has the assignor's format.

@@ -1,6 +1,5 @@
 package moldau.client.engine.consumer;
 
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import moldau.base.fault.Malformed;
 import moldau.client.Refused;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;

@@ -1,8 +1,5 @@
 package moldau.client.engine.consumer;
 
-import moldau.client.Shape;
-import moldau.client.WholeBatches;
-
 /// Whether a consumer hands out records or whole batches, and what they become.
 public sealed interface HandedOut<R> {
     record AsRecords<R>(Shape<R> shape) implements HandedOut<R> {}

@@ -19,7 +19,7 @@ public final class RecordTimes implements BoundedShape<Received> {
     private RecordTimes() {}
 
     public static Consumer open(Map<String, String> settings) {
-        return Consumer.open(null, settings, new RecordTimes(), List.of());
+        return PlainConsumer.open(null, settings, new RecordTimes(), List.of());
     }
 
     @Override

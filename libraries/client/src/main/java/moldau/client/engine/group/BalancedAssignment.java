@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
 /// An assignment under construction. It is balanced when no member has two partitions more than another member that

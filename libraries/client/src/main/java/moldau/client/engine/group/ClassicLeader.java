@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import moldau.base.fault.Malformed;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.engine.ConsumerContext;

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.Settings;
-import moldau.client.Assignor;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;

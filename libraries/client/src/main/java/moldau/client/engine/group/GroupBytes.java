@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.fault.Malformed;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;

@@ -2,7 +2,6 @@ package moldau.client.engine.group;
 
 import java.util.List;
 import java.util.function.Supplier;
-import moldau.client.Assignor;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.engine.ConsumerContext;
 

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
 /// How partitions are shared out where a program asks for nothing else. The same as in Apache's

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
 /// The racks of each partition's replicas, for rack-aware assignment (KIP-881).

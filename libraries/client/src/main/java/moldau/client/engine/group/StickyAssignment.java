@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
 /// The sticky assignors. They aim for balance first, then rack locality, and then the fewest moves. Their names and

@@ -5,8 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
-import moldau.client.Assignor.Member;
 import moldau.client.TopicPartition;
+import moldau.client.engine.group.Assignor.Member;
 
 /// Range assignment for topics with the same subscribers and partition count. A member gets the same partition numbers
 /// in all these topics, so that they can be joined. The members' counts differ by at most one.

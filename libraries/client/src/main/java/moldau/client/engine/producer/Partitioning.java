@@ -9,7 +9,6 @@ import moldau.base.Random;
 import moldau.base.Saturating;
 import moldau.base.settings.Settings;
 import moldau.client.Event;
-import moldau.client.Murmur2;
 import moldau.client.config.ProducerSettings;
 import moldau.client.net.Leaders;
 import moldau.wire.batch.Batch;

@@ -3,7 +3,6 @@ package moldau.client.engine.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.ByteBuffer;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.net.SpareArrays;
 import moldau.wire.batch.BatchBuilder;

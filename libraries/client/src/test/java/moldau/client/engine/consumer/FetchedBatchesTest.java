@@ -15,7 +15,6 @@ import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import moldau.client.Received;
 import moldau.client.Refused;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;

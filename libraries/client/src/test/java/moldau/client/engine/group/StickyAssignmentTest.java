@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 import org.junit.jupiter.api.Test;
 

@@ -12,17 +12,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.World;
 import moldau.base.settings.Settings;
-import moldau.client.engine.admin.ClusterAdmin;
-import moldau.client.Assignor;
-import moldau.client.Consumer;
-import moldau.client.Producer;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.Given;
 import moldau.client.engine.TracingAgent;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.group.Assignor;
 import moldau.client.engine.group.ClassicMember;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.metrics.ClientRegistry;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.engine.producer.ProducerMetrics;
 import moldau.client.net.Links;
 import moldau.streams.AutoOffsetReset;
@@ -137,8 +137,8 @@ public final class InnerClients {
     }
 
     /// Creates a consumer that follows a store's changes for an HTTP query.
-    public Consumer queryConsumer(String instance) {
-        return Consumer.open(world, restoreReader(instance + "-query-consumer").texts());
+    public PlainConsumer queryConsumer(String instance) {
+        return PlainConsumer.open(world, restoreReader(instance + "-query-consumer").texts());
     }
 
     /// @param processId the instance's id. It is part of the `transactional.id`, so that a restarted instance fences
@@ -156,7 +156,7 @@ public final class InnerClients {
                     config.exactlyOnce());
         }
         return counted("kafka.producer", its, registry ->
-                new PlainTaskProducer(Producer.open(world, its.texts(), new ProducerMetrics(registry)), registry));
+                new PlainTaskProducer(PlainProducer.open(world, its.texts(), new ProducerMetrics(registry)), registry));
     }
 
     private String applicationId() {
@@ -210,7 +210,7 @@ public final class InnerClients {
             ConsumerMetrics counters = new ConsumerMetrics(registry, group != null);
             var shape = new PolledRecords.Shaping();
             var member = new AtomicReference<GroupMember>();
-            Consumer consumer = Consumer.openAs(world, its.texts(), shape, (context, coordinator, held) -> {
+            PlainConsumer consumer = PlainConsumer.openAs(world, its.texts(), shape, (context, coordinator, held) -> {
                 member.set(protocol.member(context, coordinator, held));
                 return member.get();
             }, counters);

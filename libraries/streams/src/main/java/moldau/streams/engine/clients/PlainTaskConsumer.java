@@ -5,8 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.Assignor;
-import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
@@ -14,12 +12,14 @@ import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.group.Assignor;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.wire.Errors;
 
 /// A [TaskConsumer] backed by a `moldau.client` consumer that runs on the instance's event loop.
-record PlainTaskConsumer(Consumer consumer, ClientRegistry registry, ConsumerMetrics counters, GroupMember member)
+record PlainTaskConsumer(PlainConsumer consumer, ClientRegistry registry, ConsumerMetrics counters, GroupMember member)
         implements TaskConsumer {
     @Override
     public void subscribe(Inputs inputs, RebalanceListener listener, Assignor assignor) {

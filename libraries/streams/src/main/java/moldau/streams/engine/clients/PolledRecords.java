@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import moldau.client.Consumer;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.record.TimestampType;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.client.engine.consumer.PlainConsumer;
+import moldau.client.engine.consumer.Shape;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
@@ -37,7 +37,7 @@ public record PolledRecords(TopicPartition partition, List<ConsumerRecord<byte[]
 
     /// @param consumer must have been opened with a [Shaping]
     @SuppressWarnings("unchecked")
-    static List<PolledRecords> poll(Consumer consumer, Duration timeout) {
+    static List<PolledRecords> poll(PlainConsumer consumer, Duration timeout) {
         ArrayList<PolledRecords> parts = new ArrayList<>();
         // A poll delivers the records of each partition consecutively.
         consumer.poll(timeout, (partition, record) -> {

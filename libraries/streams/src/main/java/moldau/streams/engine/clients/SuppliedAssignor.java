@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import moldau.client.Assignor;
 import moldau.client.common.Cluster;
 import moldau.client.common.Configurable;
 import moldau.client.common.config.ConfigException;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.ConsumerPartitionAssignor;
+import moldau.client.engine.group.Assignor;
 
 /// Adapts a thread's assignor to Kafka's `ConsumerPartitionAssignor`. A consumer from a `KafkaClientSupplier`
 /// instantiates this class by name, and passes it the thread's assignor among the settings.

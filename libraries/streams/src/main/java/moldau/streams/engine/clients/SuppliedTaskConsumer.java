@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import moldau.client.Assignor;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
@@ -22,6 +21,7 @@ import moldau.client.consumer.ConsumerRecords;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.consumer.OffsetAndTimestamp;
 import moldau.client.engine.TracingAgent;
+import moldau.client.engine.group.Assignor;
 
 /// A [TaskConsumer] backed by a Kafka `Consumer` from the application's `KafkaClientSupplier`.
 ///

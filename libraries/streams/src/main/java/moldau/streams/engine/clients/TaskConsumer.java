@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import moldau.client.Assignor;
 import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.group.Assignor;
 
 /// The consumer operations that a stream thread needs. They behave like those of [moldau.client.Consumer].
 public interface TaskConsumer extends AutoCloseable {

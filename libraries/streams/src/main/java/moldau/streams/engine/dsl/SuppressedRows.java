@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import moldau.client.common.serialization.Serde;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.store.Changelog;
 import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.task.NodeContext;

@@ -2,7 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.util.Optional;
 import java.util.Set;
-import moldau.client.Murmur2;
+import moldau.client.engine.producer.Murmur2;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.internals.WindowedSerializer;
 import moldau.streams.processor.StreamPartitioner;

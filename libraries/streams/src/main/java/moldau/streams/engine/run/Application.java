@@ -18,9 +18,9 @@ import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.Committed;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.clients.TaskConsumer;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.group.AssignmentRules;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.metrics.InstanceMetrics;
@@ -41,6 +41,7 @@ final class Application implements AutoCloseable {
     private final String id;
     private final String clientId;
     private final StreamsConfig config;
+    private final Settings settings;
     private final TopologyDraft draft;
     private final StateDirectory directory;
     private final ProgramHooks hooks;
@@ -77,6 +78,7 @@ final class Application implements AutoCloseable {
         this.endpoint = endpoint;
         this.hosts = new Hosts(endpoint);
         this.config = config;
+        this.settings = StreamsSettings.parse(config.originals());
         this.draft = draft;
         this.directory = directory;
         this.hooks = hooks;
@@ -97,7 +99,7 @@ final class Application implements AutoCloseable {
                 (key, value) -> forTopics.put(key, String.valueOf(value)));
         this.topics = new InternalTopicSetup(
                 admin, config.getInt(StreamsConfig.REPLICATION_FACTOR_CONFIG), forTopics);
-        this.ownTasks = new OwnTasks(config.settings().get(StreamsSettings.NUM_STREAM_THREADS));
+        this.ownTasks = new OwnTasks(settings.get(StreamsSettings.NUM_STREAM_THREADS));
         this.placement = new PlacementLookup(this, ownTasks);
         this.claims = new TaskClaims(directory);
         this.moves = new MoveReporter(admin, id, helpers);
@@ -127,6 +129,11 @@ final class Application implements AutoCloseable {
 
     StreamsConfig config() {
         return config;
+    }
+
+    /// Returns the typed values of [#config].
+    Settings settings() {
+        return settings;
     }
 
     StateDirectory directory() {
@@ -275,7 +282,6 @@ final class Application implements AutoCloseable {
     }
 
     AssignmentRules rules() {
-        Settings settings = config.settings();
         List<String> tags = settings.get(StreamsSettings.RACK_AWARE_ASSIGNMENT_TAGS);
         return new AssignmentRules(settings.get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG),
                 settings.get(StreamsSettings.MAX_WARMUP_REPLICAS),
@@ -283,12 +289,12 @@ final class Application implements AutoCloseable {
     }
 
     boolean asksForStreamsGroup() {
-        return config.settings().get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams");
+        return settings.get(StreamsSettings.GROUP_PROTOCOL).equalsIgnoreCase("streams");
     }
 
     /// Who asks for a streams group and gets a classic one expects the group's setting on the brokers to say it.
     private int standbys() {
-        int own = config.settings().get(StreamsSettings.NUM_STANDBY_REPLICAS);
+        int own = settings.get(StreamsSettings.NUM_STANDBY_REPLICAS);
         if (!asksForStreamsGroup()) return own;
         try {
             return admin.configs().of(AdminConfigs.GROUP, id, List.of("streams.num.standby.replicas")).stream()
@@ -302,13 +308,13 @@ final class Application implements AutoCloseable {
     }
 
     long windowRetentionMs() {
-        return config.settings().get(StreamsSettings.WINDOWSTORE_CHANGELOG_ADDITIONAL_RETENTION_MS);
+        return settings.get(StreamsSettings.WINDOWSTORE_CHANGELOG_ADDITIONAL_RETENTION_MS);
     }
 
     /// When the group is to look whether state has warmed up.
     long probeAtMs() {
         return world.clock().wallMs()
-                + Math.min(TaskLoop.NEVER_MS, config.settings().get(StreamsSettings.PROBING_REBALANCE_INTERVAL_MS));
+                + Math.min(TaskLoop.NEVER_MS, settings.get(StreamsSettings.PROBING_REBALANCE_INTERVAL_MS));
     }
 
     @Override

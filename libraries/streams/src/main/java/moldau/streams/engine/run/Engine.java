@@ -23,11 +23,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntBiFunction;
 import moldau.base.settings.Settings;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.errors.TimeoutException;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.streams.CloseOptions.GroupMembershipOperation;
 import moldau.streams.KafkaClientSupplier;
 import moldau.streams.KafkaStreams;
@@ -37,14 +37,14 @@ import moldau.streams.LagInfo;
 import moldau.streams.StoreQueryParameters;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetadata;
-import moldau.streams.StreamsSettings;
 import moldau.streams.ThreadMetadata;
-import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyDraft;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.StreamsNotStartedException;
@@ -70,7 +70,8 @@ public final class Engine {
     private static final long HAND_OVER_MS_MIN = 1_000;
 
     private final StreamsConfig config;
-    private final Topology topology;
+    private final Settings settings;
+    private final TopologyDraft topology;
     private final StateDirectory directory;
     private final String clientId;
     private final Lifecycle lifecycle;
@@ -107,13 +108,13 @@ public final class Engine {
     private volatile StreamsUncaughtExceptionHandler handler = _ -> StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
 
     /// @param wallMs the wall clock that processors see
-    public Engine(StreamsConfig config, Topology topology, KafkaClientSupplier supplier, LongSupplier wallMs) {
+    public Engine(StreamsConfig config, TopologyDraft topology, KafkaClientSupplier supplier, LongSupplier wallMs) {
         this.config = config;
         this.topology = topology;
         this.hooks = new ProgramHooks(supplier, wallMs, NoOpListener.LISTENER, NoOpListener.LISTENER);
-        Settings settings = config.settings();
+        this.settings = StreamsSettings.parse(config.originals());
         String id = settings.get(StreamsSettings.APPLICATION_ID);
-        TopologyPlan plan = topology.blueprint().plan(config, List.of());
+        TopologyPlan plan = topology.plan(config, List.of());
         if (plan.subTopologies().isEmpty() && plan.globalTables().isEmpty()) {
             throw new TopologyException("The topology has no input. Add a stream, a table or a global store.");
         }
@@ -213,9 +214,9 @@ public final class Engine {
         InitialHeap.giveBack();
         directory.open();
         try {
-            directory.deleteOlderThan(config.settings().get(StreamsSettings.STATE_CLEANUP_DIR_MAX_AGE_MS));
-            served = QueryEndpoint.start(config.settings());
-            application = new Application(config, topology.blueprint(), directory, clientId, hooks, metrics,
+            directory.deleteOlderThan(settings.get(StreamsSettings.STATE_CLEANUP_DIR_MAX_AGE_MS));
+            served = QueryEndpoint.start(settings);
+            application = new Application(config, topology, directory, clientId, hooks, metrics,
                     served.endpoint(), helpers, this::globalsFailed);
             application.snapshots().start(this::shown);
         } catch (RuntimeException | Error failure) {
@@ -296,7 +297,7 @@ public final class Engine {
 
     /// Periodically deletes the state of tasks that have been unassigned for `state.cleanup.delay.ms`.
     private void clean() {
-        long delayMs = config.settings().get(StreamsSettings.STATE_CLEANUP_DELAY_MS);
+        long delayMs = settings.get(StreamsSettings.STATE_CLEANUP_DELAY_MS);
         try {
             while (!lifecycle.isOver()) {
                 Thread.sleep(Math.max(1_000, delayMs));
@@ -442,7 +443,7 @@ public final class Engine {
 
     /// Starts the shutdown. Stateful tasks are first handed over, unless they should wait for this instance's return.
     private synchronized void leave(long timeoutMs, GroupMembershipOperation membership) {
-        long patienceMs = config.settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS);
+        long patienceMs = settings.get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS);
         long limitMs = Math.min(timeoutMs, shortestCloseMs) / 2;
         isHandingOver = Math.min(patienceMs, limitMs) >= HAND_OVER_MS_MIN && !isPaused
                 && membership != GroupMembershipOperation.REMAIN_IN_GROUP
@@ -580,7 +581,7 @@ public final class Engine {
     }
 
     public <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
-        InstanceQueries.mustBeKnown(queries == null ? topology.blueprint().plan(config, List.of())
+        InstanceQueries.mustBeKnown(queries == null ? topology.plan(config, List.of())
                 : application.lastPlan(), request.getStoreName());
         if (lifecycle.state().hasStartedOrFinishedShuttingDown() && !stillHasTasks()) {
             throw new StreamsStoppedException("The instance is " + lifecycle.state()

@@ -3,8 +3,8 @@ package moldau.streams.engine.run;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import moldau.client.Assignor;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.client.engine.group.Assignor;
 import moldau.client.engine.group.CommitIdentity;
 import moldau.client.engine.group.GroupMember;
 

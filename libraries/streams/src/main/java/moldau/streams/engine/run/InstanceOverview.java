@@ -20,9 +20,9 @@ import moldau.streams.KafkaStreams;
 import moldau.streams.LagInfo;
 import moldau.streams.TaskMetadata;
 import moldau.streams.ThreadMetadata;
-import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.metrics.InstanceMetrics;
+import moldau.streams.engine.topology.TopologyDraft;
 
 /// Builds an instance's thread metadata, store lags and client-level metrics.
 final class InstanceOverview {
@@ -88,7 +88,7 @@ final class InstanceOverview {
     }
 
     /// Adds the metrics of the instance itself.
-    static void show(InstanceMetrics metrics, String clientId, String applicationId, Topology topology,
+    static void show(InstanceMetrics metrics, String clientId, String applicationId, TopologyDraft topology,
             Supplier<KafkaStreams.State> state, IntSupplier aliveThreads, LongAdder failedThreads) {
         String description = topology.describe().toString();
         metrics.group("stream-metrics", "client-id", clientId)

@@ -6,7 +6,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.Translation;
 import moldau.client.net.Links;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.errors.StreamsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ final class Outage {
 
     /// Creates an outage whose grace period is `task.timeout.ms`.
     static Outage ofTasks(Application application) {
-        return new Outage(application, application.config().settings().get(StreamsSettings.TASK_TIMEOUT_MS));
+        return new Outage(application, application.settings().get(StreamsSettings.TASK_TIMEOUT_MS));
     }
 
     /// Ends the outage, because a call has succeeded.

@@ -10,7 +10,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.topology.SubTopology;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +29,7 @@ final class RepartitionPurger {
     RepartitionPurger(Application application) {
         this.application = application;
         this.everyMs = Math.min(TaskLoop.NEVER_MS,
-                application.config().settings().get(StreamsSettings.REPARTITION_PURGE_INTERVAL_MS));
+                application.settings().get(StreamsSettings.REPARTITION_PURGE_INTERVAL_MS));
         this.nextAtMs = application.world().clock().nowMs() + everyMs;
         for (SubTopology each : application.lastPlan().subTopologies()) {
             topics.addAll(each.repartitionTopics().keySet());

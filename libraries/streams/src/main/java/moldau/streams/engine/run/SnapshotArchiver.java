@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.snapshot.ArchivedSnapshot;
 import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.processor.TaskId;
@@ -30,7 +30,7 @@ final class SnapshotArchiver implements Runnable {
         this.application = application;
         this.exchange = exchange;
         this.open = open;
-        this.intervalMs = application.config().settings().get(StreamsSettings.MOLDAU_SNAPSHOT_INTERVAL_MS);
+        this.intervalMs = application.settings().get(StreamsSettings.MOLDAU_SNAPSHOT_INTERVAL_MS);
     }
 
     @Override

@@ -20,7 +20,7 @@ import moldau.base.os.FileTree;
 import moldau.base.settings.Settings;
 import moldau.client.TopicPartition;
 import moldau.client.common.config.ConfigException;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.snapshot.MemberCertificate;
 import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFolder;
@@ -88,7 +88,7 @@ final class SnapshotExchange implements SnapshotSource {
     ///
     /// @param open supplies the threads' current tasks
     void start(Supplier<List<OpenTask>> open) {
-        Settings settings = application.config().settings();
+        Settings settings = application.settings();
         int port = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_PORT);
         String shared = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_DIR);
         if (port < 0 && shared.isEmpty() || !application.directory().isKept()) return;
@@ -126,7 +126,7 @@ final class SnapshotExchange implements SnapshotSource {
     }
 
     private void serve(ThreadFactory factory, int port, long bytesPerSecond) {
-        Settings settings = application.config().settings();
+        Settings settings = application.settings();
         String host = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_HOST);
         InetSocketAddress bound = host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         certificate = new MemberCertificate();
@@ -353,7 +353,7 @@ final class SnapshotExchange implements SnapshotSource {
 
     private void closeServer() {
         long nowMs = application.world().clock().nowMs();
-        long patienceMs = application.config().settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS);
+        long patienceMs = application.settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS);
         if (nowMs < finishByMs) server.finish(finishByMs - nowMs, patienceMs);
         server.close();
     }

@@ -18,7 +18,7 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.Committed;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.run.SnapshotPeers.Peer;
 import moldau.streams.engine.snapshot.ArchivedSnapshot;
 import moldau.streams.engine.snapshot.ReadProof;
@@ -87,7 +87,7 @@ final class SnapshotJob implements Runnable {
         this.clock = application.world().clock();
         this.task = task;
         this.changelogs = changelogs;
-        this.lagAcceptable = application.config().settings().get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG);
+        this.lagAcceptable = application.settings().get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG);
     }
 
     boolean isDone() {

@@ -22,9 +22,9 @@ import moldau.client.common.errors.TimeoutException;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.InvalidOffsetException;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.clients.TaskConsumer;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.engine.metrics.ThreadMeters;
@@ -87,7 +87,7 @@ final class TaskLoop implements Runnable {
         this.watch = watch;
         this.name = name;
         this.number = number;
-        this.settings = application.config().settings();
+        this.settings = application.settings();
         this.clock = application.world().clock();
         this.meters = new ThreadMeters(application.metrics(), name, application.directory().processId().toString(),
                 () -> watch.stateOf(this));

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import moldau.client.common.config.ConfigException;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
 import org.slf4j.Logger;

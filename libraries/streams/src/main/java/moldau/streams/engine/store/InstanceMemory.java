@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import moldau.client.engine.metrics.MetricGroup;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.metrics.InstanceMetrics;
 
 /// Divides memory among an instance's threads, and reports their usage as metrics. Limits such as the cache size apply
@@ -27,7 +27,7 @@ public final class InstanceMemory {
 
     /// Returns the heap limit for the uncommitted writes of all of an instance's tasks together.
     public static long uncommittedBytesMax(StreamsConfig config) {
-        long asked = config.settings().get(StreamsSettings.STATESTORE_UNCOMMITTED_MAX_BYTES);
+        long asked = config.getLong(StreamsSettings.STATESTORE_UNCOMMITTED_MAX_BYTES.key());
         return Math.min(MemoryShares.of(config.originals()).uncommitted(),
                 asked < 0 ? Long.MAX_VALUE : Math.min(asked, Runtime.getRuntime().maxMemory() / 8));
     }
@@ -36,7 +36,7 @@ public final class InstanceMemory {
     public static int boundedThreads() {
         synchronized (BOUNDED) {
             return Math.max(1, BOUNDED.stream().mapToInt(each -> Math.max(each.threads.size(),
-                    each.config.settings().get(StreamsSettings.NUM_STREAM_THREADS))).sum());
+                    each.config.getInt(StreamsConfig.NUM_STREAM_THREADS_CONFIG))).sum());
         }
     }
 

@@ -1,7 +1,7 @@
 package moldau.streams.engine.store;
 
 import java.util.Map;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 
 /// Divides `moldau.state.memory.max.bytes` among its uses in a process. RocksDB gets half, or more if the heap is
 /// smaller than the other half. Without a limit, each share is `Long.MAX_VALUE`.

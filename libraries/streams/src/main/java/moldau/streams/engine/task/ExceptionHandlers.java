@@ -6,7 +6,7 @@ import java.util.Set;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.LogAndContinueExceptionHandler;
@@ -29,7 +29,7 @@ final class ExceptionHandlers {
         this.task = task;
         deserialization = config.deserializationExceptionHandler();
         boolean isAsked = !task.isGlobal()
-                || config.settings().get(StreamsSettings.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED);
+                || config.getBoolean(StreamsSettings.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED.key());
         processing = isAsked ? config.processingExceptionHandler() : new LogAndFailProcessingExceptionHandler();
         production = config.productionExceptionHandler();
     }

@@ -13,7 +13,7 @@ import moldau.client.TopicPartition;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.engine.store.StoreFiles;
@@ -75,7 +75,7 @@ public final class StreamTask {
         this.output = around.output();
         // The global task never idles, because its topics need no timestamp synchronization with each other.
         this.idleMsMax = isGlobal() ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
-                : around.config().settings().get(StreamsSettings.MAX_TASK_IDLE_MS);
+                : around.config().getLong(StreamsSettings.MAX_TASK_IDLE_MS.key());
         this.meters = new TaskMeters(around.metrics(), id);
         this.stores = new TaskStores(this, sub, around);
         this.failures = new ExceptionHandlers(this, around.config());

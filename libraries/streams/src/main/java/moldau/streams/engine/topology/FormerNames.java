@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.client.common.config.ConfigException;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.errors.StreamsException;
 
 /// The store and topic names of Moldau's first release, which differed from Kafka Streams' for a few operators. An

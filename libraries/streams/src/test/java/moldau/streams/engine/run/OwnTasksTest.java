@@ -10,6 +10,7 @@ import java.util.Set;
 import moldau.client.common.IsolationLevel;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.StreamsConfig;
+import moldau.streams.TopologyDrafts;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.processor.TaskId;
@@ -98,7 +99,7 @@ class OwnTasksTest {
     void aQueryOfAllPartitionsNamesTheOneThatPasses() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("prices", Materialized.as("latest"));
-        TopologyPlan plan = builder.build().blueprint().plan(
+        TopologyPlan plan = TopologyDrafts.draftOf(builder.build()).plan(
                 new StreamsConfig(Map.of("application.id", "shop", "bootstrap.servers", "localhost:1")), List.of());
         InstanceQueries queries = new InstanceQueries(() -> plan, new Hosts(""), Map::of,
                 () -> own.list(List.of()), Map::of, IsolationLevel.READ_UNCOMMITTED);

@@ -1,6 +1,5 @@
 package moldau.streams.engine.run;
 
-import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import moldau.client.TopicPartition;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
+import moldau.streams.TopologyDrafts;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.errors.TopologyException;
 import moldau.streams.processor.TaskId;
@@ -23,14 +24,14 @@ class TaskLayoutTest {
         topology.addSource("clicks", "clicks").addSink("again", "by-user", "clicks")
                 .addSource("by-user", "by-user").addSource("users", "users")
                 .addSink("out", "out", "by-user", "users");
-        topology.blueprint().repartitionTopic("by-user", partitions);
+        TopologyDrafts.draftOf(topology).repartitionTopic("by-user", partitions);
         return topology;
     }
 
     private static TaskLayout layout(Topology topology, Map<String, Integer> known) {
         StreamsConfig config = new StreamsConfig(
                 Map.of("application.id", "app", "bootstrap.servers", "localhost:9092"));
-        return new TaskLayout(topology.blueprint().plan(config, known.keySet()), known);
+        return new TaskLayout(TopologyDrafts.draftOf(topology).plan(config, known.keySet()), known);
     }
 
     @Test
@@ -52,7 +53,7 @@ class TaskLayoutTest {
     @Test
     void joinedTopicsGetTheSameNumber() {
         Topology topology = twoSteps(null);
-        topology.blueprint().copartition(List.of("by-user", "users"));
+        TopologyDrafts.draftOf(topology).copartition(List.of("by-user", "users"));
 
         assertEquals(4, layout(topology, Map.of("clicks", 6, "users", 4)).partitions("app-by-user"));
     }
@@ -63,7 +64,7 @@ class TaskLayoutTest {
                 .addSink("ask", "questions", "left", "answers")
                 .addSource("right", "right").addSource("questions", "questions")
                 .addSink("answer", "answers", "right", "questions");
-        topology.blueprint().repartitionTopic("questions", null).repartitionTopic("answers", null)
+        TopologyDrafts.draftOf(topology).repartitionTopic("questions", null).repartitionTopic("answers", null)
                 .copartition(List.of("left", "answers")).copartition(List.of("right", "questions"));
 
         TaskLayout layout = layout(topology, Map.of("left", 2, "right", 5));
@@ -76,7 +77,7 @@ class TaskLayoutTest {
     void topicsThatAreJoinedByWayOfAThirdGetTheSameNumber() {
         Topology topology = twoSteps(null).addSink("too", "by-page", "clicks").addSource("by-page", "by-page")
                 .addSink("more", "more", "by-page", "by-user");
-        topology.blueprint().repartitionTopic("by-page", null)
+        TopologyDrafts.draftOf(topology).repartitionTopic("by-page", null)
                 .copartition(List.of("by-page", "by-user")).copartition(List.of("by-user", "users"));
 
         assertEquals(4, layout(topology, Map.of("clicks", 6, "users", 4)).partitions("app-by-page"));
@@ -94,7 +95,7 @@ class TaskLayoutTest {
     @Test
     void whatCannotBeJoinedIsRefused() {
         Topology topology = twoSteps(3);
-        topology.blueprint().copartition(List.of("by-user", "users"));
+        TopologyDrafts.draftOf(topology).copartition(List.of("by-user", "users"));
 
         var refused = assertThrows(TopologyException.class,
                 () -> layout(topology, Map.of("clicks", 6, "users", 4)));

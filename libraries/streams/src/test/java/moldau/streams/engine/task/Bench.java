@@ -16,6 +16,7 @@ import moldau.client.common.serialization.Serdes;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
+import moldau.streams.TopologyDrafts;
 import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.topology.SubTopology;
@@ -58,7 +59,7 @@ public final class Bench implements TaskOutput {
     }
 
     private TopologyPlan plan(Topology topology) {
-        return topology.blueprint().plan(new StreamsConfig(settings), Set.of());
+        return TopologyDrafts.draftOf(topology).plan(new StreamsConfig(settings), Set.of());
     }
 
     private StreamTask task(SubTopology sub, int partition, Cache cache) {

@@ -1,8 +1,5 @@
 package moldau.streams.engine.task;
 
-import moldau.streams.processor.api.ContextualProcessor;
-import moldau.streams.processor.api.Record;
-import moldau.streams.state.KeyValueStore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,13 +10,16 @@ import java.util.Map;
 import moldau.client.common.serialization.Serdes;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.StreamsConfig;
-import moldau.streams.StreamsSettings;
+import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.store.ThreadMemory;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.Suppressed;
 import moldau.streams.kstream.Suppressed.BufferConfig;
+import moldau.streams.processor.api.ContextualProcessor;
+import moldau.streams.processor.api.Record;
+import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.Stores;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import moldau.client.common.IsolationLevel;
+import moldau.streams.ExploredTopologies;
 import moldau.streams.KafkaStreams.State;
 import moldau.streams.StoreQueryParameters;
 import moldau.streams.StreamsBuilder;
@@ -56,7 +57,7 @@ public final class QueriesMeetMoves implements Runnable {
     private static TopologyPlan plan() {
         var builder = new StreamsBuilder();
         builder.table("input", Materialized.as(STORE));
-        return builder.build().blueprint().plan(
+        return ExploredTopologies.draftOf(builder.build()).plan(
                 new StreamsConfig(Map.of("application.id", "explored", "bootstrap.servers", "localhost:1")), List.of());
     }
 

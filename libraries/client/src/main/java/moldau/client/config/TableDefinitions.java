@@ -1,17 +1,16 @@
-package moldau.client.common.config;
+package moldau.client.config;
 
 import java.util.List;
 import java.util.function.Predicate;
-import moldau.base.Internal;
 import moldau.base.settings.Kind;
 import moldau.base.settings.Limit;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
+import moldau.client.common.config.ConfigDef;
+import moldau.client.common.config.ConfigException;
+import moldau.client.common.config.NamedClass;
 
 /// Converts a table of settings to Kafka's [ConfigDef], so that each setting is declared only once.
-///
-/// @hidden Programs should use [ConfigDef].
-@Internal
 public final class TableDefinitions {
     private static final String ASSIGNORS = "partition.assignment.strategy";
 
@@ -70,10 +69,10 @@ public final class TableDefinitions {
             case Limit.OneOf(List<String> words) -> ConfigDef.ValidString.in(words.toArray(String[]::new));
             case Limit.OneOfIgnoringCase(List<String> words) ->
                     ConfigDef.CaseInsensitiveValidString.in(words.toArray(String[]::new));
-            default -> new DescribedValidator("", value -> {
+            default -> ConfigDef.LambdaValidator.with((name, value) -> {
                 String complaint = value == null ? "it needs a value" : limit.complaint(value);
-                return complaint.isEmpty() ? null : complaint;
-            });
+                if (!complaint.isEmpty()) throw new ConfigException(name, value, complaint);
+            }, () -> "");
         };
     }
 }

@@ -1,4 +1,4 @@
-package moldau.streams;
+package moldau.streams.engine.config;
 
 import static moldau.base.settings.Setting.ofBoolean;
 import static moldau.base.settings.Setting.ofClass;
@@ -9,11 +9,17 @@ import static moldau.base.settings.Setting.ofString;
 import static moldau.base.settings.Setting.ofUnsetList;
 
 import java.io.File;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
-import moldau.base.Internal;
+import java.util.Map;
+import java.util.stream.Collectors;
 import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
+import moldau.base.settings.Settings;
+import moldau.client.common.config.ConfigException;
+import moldau.streams.StreamsConfig;
 import moldau.streams.errors.DefaultProductionExceptionHandler;
 import moldau.streams.errors.LogAndFailExceptionHandler;
 import moldau.streams.errors.LogAndFailProcessingExceptionHandler;
@@ -21,9 +27,6 @@ import moldau.streams.processor.FailOnInvalidTimestamp;
 import moldau.streams.state.BuiltInDslStoreSuppliers;
 
 /// All settings of an application of streams, with Kafka's names, defaults and limits.
-///
-/// @hidden Programs should use [StreamsConfig].
-@Internal
 public final class StreamsSettings {
     public static final SettingTable TABLE = new SettingTable();
 
@@ -340,4 +343,26 @@ public final class StreamsSettings {
             .and("Streams sends no description of its topology to the brokers", TOPOLOGY_DESCRIPTION_PUSH_ENABLED);
 
     private StreamsSettings() {}
+
+    /// Returns the typed values of what a program has given.
+    ///
+    /// @throws ConfigException if a setting is missing or invalid
+    public static Settings parse(Map<String, Object> originals) {
+        Map<String, String> texts = new HashMap<>();
+        originals.forEach((key, value) -> {
+            if (value != null) texts.put(key, text(value));
+        });
+        return switch (Settings.parse(TABLE, texts)) {
+            case Settings.Parsed.Good(Settings good) -> good;
+            case Settings.Parsed.Bad bad -> throw new ConfigException(bad.message());
+        };
+    }
+
+    private static String text(Object value) {
+        return switch (value) {
+            case Class<?> type -> type.getName();
+            case Collection<?> items -> items.stream().map(StreamsSettings::text).collect(Collectors.joining(","));
+            default -> value.toString();
+        };
+    }
 }

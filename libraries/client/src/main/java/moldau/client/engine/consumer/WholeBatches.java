@@ -1,6 +1,7 @@
-package moldau.client;
+package moldau.client.engine.consumer;
 
-import moldau.base.Internal;
+import moldau.client.Consumer;
+import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
 
 /// Converts whole batches, for programs that read the records themselves. A consumer from [Consumer#openForBatches]
@@ -10,7 +11,5 @@ public interface WholeBatches<R> {
     /// Converts one batch.
     ///
     /// @param batch is valid only during this call, and may begin before the consumer's position
-    /// @hidden Programs should use [Received].
-    @Internal
     R of(TopicPartition partition, Batch batch);
 }

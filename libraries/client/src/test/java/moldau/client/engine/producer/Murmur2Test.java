@@ -1,4 +1,4 @@
-package moldau.client;
+package moldau.client.engine.producer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package moldau.client;
+package moldau.client.engine.producer;
 
 /// The hash that maps keys to partitions. All Kafka clients must use the same one, or equal keys would go to different
 /// partitions. It is Austin Appleby's MurmurHash2, with 32 bits and the seed 0x9747b28c.

@@ -1,6 +1,8 @@
-package moldau.client;
+package moldau.client.engine.consumer;
 
-import moldau.base.Internal;
+import moldau.client.Consumer;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
@@ -17,7 +19,5 @@ public interface Shape<R> {
     /// Converts one record.
     ///
     /// @param at the record, which is valid only during this call
-    /// @hidden Programs should use [Received].
-    @Internal
     R of(TopicPartition partition, Batch batch, Records at);
 }

@@ -1,10 +1,9 @@
-package moldau.client;
+package moldau.client.engine.group;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.engine.group.PlainAssignors;
-import moldau.client.engine.group.StickyAssignment;
+import moldau.client.TopicPartition;
 
 /// Assigns partitions to the members of a classic group. It is called on the thread that polls, and the member stays in
 /// its group while the assignor runs.

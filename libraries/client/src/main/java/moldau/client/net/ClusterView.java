@@ -1,4 +1,4 @@
-package moldau.client;
+package moldau.client.net;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.base.Internal;
 import moldau.client.common.Cluster;
 import moldau.client.common.Node;
 import moldau.client.common.PartitionInfo;
@@ -15,9 +14,6 @@ import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
 /// Converts a broker's metadata response to the classes of Kafka's API.
-///
-/// @hidden Programs should use [moldau.client.admin.Admin].
-@Internal
 public final class ClusterView {
     private ClusterView() {}
 

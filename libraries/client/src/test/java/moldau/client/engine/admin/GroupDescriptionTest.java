@@ -1,12 +1,12 @@
-package moldau.client;
+package moldau.client.engine.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import moldau.client.engine.admin.GroupConversion;
-import moldau.client.engine.admin.GroupDescription;
+import moldau.client.TopicPartition;
 import moldau.client.engine.admin.GroupDescription.Speaks;
 import moldau.client.engine.admin.GroupDescription.Type;
+import moldau.client.engine.group.Assignor;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupDescribeResponse;

@@ -1,0 +1,2 @@
+/// The table of the settings of Streams, from which `StreamsConfig` is made.
+package moldau.streams.engine.config;
