@@ -30,6 +30,7 @@ import moldau.base.metrics.Reading;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.metadata.Format;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Links;
 import moldau.server.NodeServer;
 import moldau.server.NodeStorage;
@@ -422,7 +423,7 @@ class PluginsTest {
                 Admin admin = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()));
                 var member = new Links(List.of(listener(lone, "PLAINTEXT")), "member", 60_000)) {
             create(admin, "clicks", 1).get();
-            member.coordinator("counter");
+            new ClusterAdmin(member).groups().coordinator("counter");
             System.setProperty("acme.frozen", "true");
             StreamsGroupHeartbeatResponse answer = heartbeat(member, join);
             assertTrue(answer.status().toString().contains("is not authorized to create counts"), answer.toString());
@@ -442,7 +443,8 @@ class PluginsTest {
 
     private static StreamsGroupHeartbeatResponse heartbeat(Links member, StreamsGroupHeartbeatRequest request) {
         while (true) {
-            Endpoint coordinator = member.coordinator(request.groupId());
+            var found = new ClusterAdmin(member).groups().coordinator(request.groupId());
+            var coordinator = new Endpoint(found.host(), found.port());
             var answer = (StreamsGroupHeartbeatResponse) member.await(member.ask(coordinator, request));
             if (!Errors.retriable(answer.errorCode())) return answer;
             member.pause();
