@@ -111,10 +111,8 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
     private static void awaitTransactions(ClusterAdmin admin, Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets().at(partitions, AdminOffsets.LATEST));
         admin.waiting().upTo(TRANSACTIONS_WAIT_MS).until(() -> {
-            admin.offsets().at(List.copyOf(open.keySet()), AdminOffsets.LATEST, READ_COMMITTED)
-                    .forEach((at, stable) -> {
-                if (stable >= open.get(at)) open.remove(at);
-            });
+            var stable = admin.offsets().at(open.keySet(), AdminOffsets.LATEST, READ_COMMITTED);
+            open.entrySet().removeIf(each -> stable.get(each.getKey()) >= each.getValue());
             return open.isEmpty();
         });
     }

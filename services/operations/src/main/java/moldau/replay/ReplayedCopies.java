@@ -61,9 +61,9 @@ final class ReplayedCopies {
 
     private Search begin(String target) {
         var search = new Search();
-        search.readFrom.putAll(admin.offsets().at(admin.topics().partitions(target), AdminOffsets.LATEST));
-        unlessClosed(search,
-                () -> admin.offsets().at(search.readFrom.keySet(), AdminOffsets.EARLIEST).forEach((each, start) -> {
+        AdminOffsets offsets = admin.offsets();
+        search.readFrom.putAll(offsets.at(admin.topics().partitions(target), AdminOffsets.LATEST));
+        unlessClosed(search, () -> offsets.at(search.readFrom.keySet(), AdminOffsets.EARLIEST).forEach((each, start) -> {
             if (start == 0) return;
             long[] oldestMs = {Long.MAX_VALUE};
             reader.read(each, start, search.readFrom.get(each), () -> oldestMs[0] < Long.MAX_VALUE, record -> {

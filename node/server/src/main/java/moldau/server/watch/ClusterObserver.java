@@ -130,8 +130,8 @@ final class ClusterObserver implements AutoCloseable {
     private List<DiskRoom> disksOf(ClusterAdmin admin, List<Integer> brokers) {
         var disks = new ArrayList<DiskRoom>();
         List<Integer> others = brokers.stream().filter(each -> each != settings.nodeId()).toList();
-        EachBroker.ask(admin, others, _ -> admin.logDirs().describeRequest(AdminLogDirs.Detail.NONE))
-                .forEach((broker, answer) -> {
+        var request = admin.logDirs().describeRequest(AdminLogDirs.Detail.NONE);
+        EachBroker.ask(admin, others, _ -> request).forEach((broker, answer) -> {
             for (DescribeLogDirsResponse.LogDir each : answer.results()) {
                 if (each.totalBytes() <= 0) continue;
                 disks.add(new DiskRoom(broker, each.logDir(), each.usableBytes(), each.totalBytes()));

@@ -66,8 +66,8 @@ class AdditionalReassignmentTest {
             third.stop();
             await(() -> running.stream().allMatch(each -> each.vitals().image().isActive(2)
                     && each.vitals().image().broker(3) instanceof BrokerImage it && it.fenced()));
-            admin.configs().alter(AdminConfigs.TOPIC, "t",
-                    List.of(new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, "0:1,2:1"),
+            admin.configs().alter(AdminConfigs.TOPIC, "t", List.of(
+                    new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, "0:1,2:1"),
                     new ConfigOp(FOLLOWER_REPLICAS, ConfigOp.SET, "0:3,2:3")));
             admin.replicas().move(Map.of(new TopicPartition("t", 0), List.of(3)), true);
             await(() -> running.stream().allMatch(each -> throttled(each, FOLLOWER_REPLICAS).contains("0:3")));

@@ -16,7 +16,6 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminTransactions;
-import moldau.client.engine.admin.AdminTransactions;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 import moldau.wire.message.MetadataResponse;
 

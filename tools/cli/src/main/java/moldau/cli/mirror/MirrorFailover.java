@@ -13,7 +13,6 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminTransactions;
-import moldau.client.engine.admin.AdminTransactions;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;

@@ -1,6 +1,5 @@
 package moldau.client.engine.consumer;
 
-import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
@@ -8,7 +7,7 @@ import moldau.wire.batch.Records;
 
 /// Converts records directly from the fetched bytes, so that no array has to be allocated for each key and value.
 ///
-/// If it throws, the consumer stops before that record. Each [Consumer#poll] throws the same exception until the
+/// If it throws, the consumer stops before that record. Each poll throws the same exception until the
 /// program seeks.
 public interface Shape<R> {
     /// Copies each record into a [Received].
