@@ -62,8 +62,9 @@ final class ReplayedCopies {
     private Search begin(String target) {
         var search = new Search();
         AdminOffsets offsets = admin.offsets();
-        search.readFrom.putAll(offsets.at(admin.topics().partitions(target), AdminOffsets.LATEST));
-        unlessClosed(search, () -> offsets.at(search.readFrom.keySet(), AdminOffsets.EARLIEST).forEach((each, start) -> {
+        List<TopicPartition> partitions = admin.topics().partitions(target);
+        search.readFrom.putAll(offsets.at(partitions, AdminOffsets.LATEST));
+        unlessClosed(search, () -> offsets.at(partitions, AdminOffsets.EARLIEST).forEach((each, start) -> {
             if (start == 0) return;
             long[] oldestMs = {Long.MAX_VALUE};
             reader.read(each, start, search.readFrom.get(each), () -> oldestMs[0] < Long.MAX_VALUE, record -> {
