@@ -185,9 +185,6 @@ public abstract class Consumer implements AutoCloseable {
     /// Makes a later [#poll] find out the [#lag] if that is unknown, even if the partition is paused.
     public abstract void requestLag(TopicPartition partition);
 
-    /// Makes [#lag] count up to these end offsets, until a fetch brings newer ones.
-    public abstract void updateLag(Map<TopicPartition, Long> endOffsets);
-
     /// Fetches the first offset of each partition.
     public abstract Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions);
 
@@ -206,20 +203,12 @@ public abstract class Consumer implements AutoCloseable {
     /// @throws Refused if the cluster rejects a request that the consumer needs in order to continue
     public abstract List<Received> poll(Duration timeout);
 
-    /// Ends each poll when its records have about this many bytes after decompression, if that is less than
-    /// `fetch.max.bytes`. A larger record is still returned.
-    public abstract void limitPolls(long bytes);
-
     /// Returns a message that says why a partition cannot be read now, or an empty string if all can. Any thread may
     /// call this.
     public abstract String waitingFor();
 
     /// Makes a waiting [#poll], or else the next one, return at once. Any thread may call this.
     public abstract void wakeup();
-
-    /// Sets a check that runs before a commit or [#position] waits, and again after [#wakeup]. The check can end that
-    /// call by throwing.
-    public abstract void beforeEachWait(Runnable check);
 
     @Override
     public abstract void close();

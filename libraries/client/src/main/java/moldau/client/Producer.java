@@ -50,13 +50,6 @@ public abstract class Producer implements AutoCloseable {
     public abstract void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata);
 
-    /// As [#sendOffsetsToTransaction], for a consumer whose group is rebalancing.
-    ///
-    /// @return false if the consumer's generation has ended. The transaction then stays open: poll the consumer, and
-    ///     send the offsets again if it has kept its partitions. Abort the transaction if it has lost them.
-    public abstract boolean offerOffsetsToTransaction(
-            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata);
-
     /// Waits until all records are written, and commits the transaction.
     ///
     /// @throws Refused if the producer or a broker has rejected a record. Abort the transaction then, and call
@@ -82,10 +75,6 @@ public abstract class Producer implements AutoCloseable {
 
     /// Returns the leaders and replicas of a topic. It blocks as [#partitions] does.
     public abstract Cluster cluster(String topic);
-
-    /// Returns the same as [#cluster], from a cache that is refreshed only after a change. It is cheap enough to call
-    /// for every record.
-    public abstract Cluster clusterKnown(String topic);
 
     /// Returns a message that says why the oldest queued records are not written yet, or an empty string if none are
     /// waiting.

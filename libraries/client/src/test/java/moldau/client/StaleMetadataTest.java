@@ -110,7 +110,7 @@ class StaleMetadataTest {
     @Test
     void aProducerWaitsForThePartitionsOfATopicNoLongerThanItMayBlock() {
         lagging = Integer.MAX_VALUE;
-        Producer producer = PlainProducer.open(world, settings);
+        PlainProducer producer = PlainProducer.open(world, settings);
 
         Refused refused = assertThrows(Refused.class, () -> producer.clusterKnown("t"));
 

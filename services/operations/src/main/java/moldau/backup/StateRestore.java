@@ -105,7 +105,7 @@ final class StateRestore {
         return rows;
     }
 
-    /// Reads the states back: a coordinator of an older release stores the start offsets, and silently ignores the
+    /// Reads the states back: a coordinator of Apache Kafka stores the start offsets, and silently ignores the
     /// delivery state.
     private void checkStates(Map<String, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition>> written) {
         List<String> groups = written.keySet().stream()
@@ -116,7 +116,7 @@ final class StateRestore {
                 var row = written.get(group).get(at);
                 if (row == null || row.state().length == 0 || now.state() != null) return;
                 failures.add("Group " + group + " will get finished records of " + at + " again, because a broker"
-                        + " runs an older release. Upgrade it, and restore with --only offsets");
+                        + " runs Apache Kafka. Replace it, and restore with --only offsets");
             }));
         }
     }

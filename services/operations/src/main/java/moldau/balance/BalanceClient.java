@@ -68,7 +68,7 @@ public final class BalanceClient {
     /// carried out in part.
     public CompletableFuture<Refusals> deliver(MoveOrders orders) {
         var refusals = new Refusals(new TreeMap<>(), new ArrayList<>());
-        // A controller of an earlier release may reject the history setting. That stops no move, and the write is
+        // A controller may reject the history setting. That stops no move, and the write is
         // retried later.
         CompletableFuture<?> done = alter(orders.history())
                 .thenCompose(_ -> alter(orders.tidy()))
@@ -187,7 +187,8 @@ public final class BalanceClient {
                         refused.put(name, new Refused(it.error(), name.toString(), it.words()));
                     }
                 });
-            } else if (cause(failure) instanceof Refused why && (mayResize || !isUnsupported(why))) {
+            } else if (cause(failure) instanceof Refused why && isOfController(why)
+                    && (mayResize || !isUnsupported(why))) {
                 partitions.forEach(each -> refused.put(each, why));
             } else {
                 throw cause(failure);
@@ -210,7 +211,8 @@ public final class BalanceClient {
     /// Requests preferred leader elections. A refusal is ignored, because the next survey shows the leaders.
     private CompletableFuture<?> elect(List<TopicPartition> partitions) {
         if (partitions.isEmpty()) return CompletableFuture.completedFuture(null);
-        return unlessRefused(ask(admin.replicas().within(TIMEOUT_MS).electRequest(partitions, false)), _ -> true);
+        var request = admin.replicas().within(TIMEOUT_MS).electRequest(partitions, false);
+        return unlessRefused(ask(request), BalanceClient::isOfController);
     }
 
     private CompletableFuture<?> unregister(int broker) {
@@ -224,6 +226,11 @@ public final class BalanceClient {
             if (cause(failure) instanceof Refused why && isHarmless.test(why)) return null;
             throw cause(failure);
         });
+    }
+
+    /// A failed login or TLS handshake is a refusal too, but no controller has seen the request then.
+    private static boolean isOfController(Refused why) {
+        return why.code() != Errors.SASL_AUTHENTICATION_FAILED;
     }
 
     static boolean isUnsupported(Throwable failure) {

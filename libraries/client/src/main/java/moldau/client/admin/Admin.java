@@ -23,8 +23,7 @@ import moldau.client.common.quota.ClientQuotaFilter;
 import moldau.client.consumer.OffsetAndMetadata;
 
 /// Administers a cluster. Each call returns at once, with futures of its results. They fail with the exceptions of
-/// `moldau.client.common.errors`. An admin client is thread-safe. [ClusterAdmin] is the same engine with
-/// blocking calls.
+/// `moldau.client.common.errors`. An admin client is thread-safe.
 ///
 /// ```java
 /// try (Admin admin = Admin.create(settings)) {

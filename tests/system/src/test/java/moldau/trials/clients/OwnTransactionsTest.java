@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import moldau.client.Event;
-import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaException;
@@ -27,6 +26,7 @@ import moldau.client.consumer.KafkaConsumer;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.TopicSpec;
+import moldau.client.engine.producer.PlainProducer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.kit.NodeProcess;
@@ -116,7 +116,8 @@ class OwnTransactionsTest {
         Map<TopicPartition, OffsetAndMetadata> offsets = Map.of(source, new OffsetAndMetadata(1));
         create(name, 1);
         level(version);
-        try (var producer = Producer.open(Map.of("bootstrap.servers", node.bootstrap(), "transactional.id", name));
+        try (var producer = PlainProducer.open(null,
+                Map.of("bootstrap.servers", node.bootstrap(), "transactional.id", name));
                 var member = new KafkaConsumer<>(Map.of("bootstrap.servers", node.bootstrap(), "group.id", name,
                         "enable.auto.commit", false), new StringDeserializer(), new StringDeserializer())) {
             member.subscribe(List.of(name));

@@ -2,6 +2,7 @@ package moldau.cli.kafka;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.cli.kafka.tool.PlanValues;
@@ -15,7 +16,9 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
+import moldau.wire.Errors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -41,12 +44,16 @@ final class KafkaDeleteRecords {
         Map<TopicPartition, Long> before = file(given.get("--offset-json-file", ""));
         try (ClusterClients cluster = Tool.open(terminal, given)) {
             terminal.out().println("Executing records delete operation");
+            checkExistence(cluster.admin(), before.keySet());
             var done = cluster.admin().offsets().deleteRecords(before).await();
             terminal.out().println("Records delete operation completed:");
             for (TopicPartition each : new TreeSet<>(before.keySet())) {
                 terminal.out().println("partition: " + each + "\t" + outcome(done, each));
             }
-            return Exit.OK;
+            // Apache Kafka's tool ends with 0 whatever a leader answers, but here no leader has seen the request.
+            boolean isUnled = done.failures().values().stream()
+                    .anyMatch(why -> why instanceof Refused it && it.code() == Errors.LEADER_NOT_AVAILABLE);
+            return isUnled ? Exit.FAILED : Exit.OK;
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", e.getMessage());
         }
@@ -110,6 +117,14 @@ final class KafkaDeleteRecords {
             if (!hasPartitions) throw Failure.usage("Missing partitions field");
         }
         return before;
+    }
+
+    /// A file with a misspelt topic or a wrong partition deletes nothing.
+    private static void checkExistence(ClusterAdmin admin, Set<TopicPartition> partitions) {
+        var existing = Set.copyOf(admin.topics().allPartitions(partitions.stream().map(it -> it.topic()).toList()));
+        for (TopicPartition each : partitions) {
+            if (!existing.contains(each)) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, each.toString(), null);
+        }
     }
 
     private static String outcome(KeyedResults<TopicPartition, Long> done, TopicPartition partition) {

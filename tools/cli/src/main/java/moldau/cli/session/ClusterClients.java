@@ -54,7 +54,7 @@ public final class ClusterClients implements AutoCloseable {
         this.settings.putIfAbsent("client.id", "moldau");
     }
 
-    /// The cluster as its controllers know it; clients of it can only be an [ClusterAdmin].
+    /// The cluster as its controllers know it; clients of it can only be a [ClusterAdmin].
     ///
     /// @param controllers `host:port`, by commas
     public static ClusterClients ofControllers(String controllers, Map<String, String> settings) {

@@ -344,7 +344,7 @@ public final class PlainConsumer extends Consumer {
         fetching.wantEnd(partition);
     }
 
-    @Override
+    /// Makes [#lag] count up to these end offsets, until a fetch brings newer ones.
     public void updateLag(Map<TopicPartition, Long> endOffsets) {
         endOffsets.forEach(fetching::learnEnd);
     }
@@ -396,7 +396,8 @@ public final class PlainConsumer extends Consumer {
         return polling.poll(timeout, taker);
     }
 
-    @Override
+    /// Ends each poll when its records have about this many bytes after decompression, if that is less than
+    /// `fetch.max.bytes`. A larger record is still returned.
     public void limitPolls(long bytes) {
         fetching.limitPolls(bytes);
     }
@@ -411,7 +412,8 @@ public final class PlainConsumer extends Consumer {
         polling.wakeup();
     }
 
-    @Override
+    /// Sets a check that runs before a commit or [#position] waits, and again after [#wakeup]. The check can end that
+    /// call by throwing.
     public void beforeEachWait(Runnable check) {
         beforeWait = check;
     }

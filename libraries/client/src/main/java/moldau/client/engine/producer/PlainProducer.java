@@ -86,7 +86,10 @@ public final class PlainProducer extends Producer {
         transact(() -> engine.transactions().sendOffsets(offsets, groupMetadata));
     }
 
-    @Override
+    /// As [#sendOffsetsToTransaction], for a consumer whose group is rebalancing.
+    ///
+    /// @return false if the consumer's generation has ended. The transaction then stays open: poll the consumer, and
+    ///     send the offsets again if it has kept its partitions. Abort the transaction if it has lost them.
     public boolean offerOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
         try {
@@ -139,7 +142,8 @@ public final class PlainProducer extends Producer {
         return engine.topics().cluster(topic);
     }
 
-    @Override
+    /// Returns the same as [#cluster], from a cache that is refreshed only after a change. It is cheap enough to call
+    /// for every record.
     public Cluster clusterKnown(String topic) {
         return engine.topics().clusterKnown(topic);
     }

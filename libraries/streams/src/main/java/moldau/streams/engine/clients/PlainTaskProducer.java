@@ -2,7 +2,6 @@ package moldau.streams.engine.clients;
 
 import java.util.Map;
 import moldau.client.Event;
-import moldau.client.Producer;
 import moldau.client.Receipt;
 import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
@@ -10,9 +9,10 @@ import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.metrics.ClientRegistry;
+import moldau.client.engine.producer.PlainProducer;
 
 /// A [TaskProducer] backed by a `moldau.client` producer that runs on the instance's event loop.
-record PlainTaskProducer(Producer producer, ClientRegistry registry) implements TaskProducer {
+record PlainTaskProducer(PlainProducer producer, ClientRegistry registry) implements TaskProducer {
     @Override
     public void send(Event event, Receipt receipt) {
         producer.send(event, receipt);

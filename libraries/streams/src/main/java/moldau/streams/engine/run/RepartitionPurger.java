@@ -25,6 +25,8 @@ final class RepartitionPurger {
     private final Map<TopicPartition, Long> done = new HashMap<>();
     private final AtomicBoolean isUnderWay = new AtomicBoolean();
     private long nextAtMs;
+    /// Why the last purge has failed, or null. A missing permission would otherwise be logged at every purge.
+    private volatile String lastFailure;
 
     RepartitionPurger(Application application) {
         this.application = application;
@@ -55,9 +57,14 @@ final class RepartitionPurger {
     private void delete(Map<TopicPartition, Long> before) {
         try {
             application.admin().offsets().deleteRecords(before).await().all();
+            lastFailure = null;
         } catch (Refused | Unreachable failure) {
-            LOG.warn("Consumed records of repartition topics could not be deleted; the next purge will retry: {}",
-                    failure.getMessage());
+            String why = failure instanceof Refused refused ? refused.words() : failure.getMessage();
+            if (!why.equals(lastFailure)) {
+                LOG.warn("Consumed records of repartition topics could not be deleted; the next purge will retry: {}",
+                        failure.getMessage());
+            }
+            lastFailure = why;
         } finally {
             isUnderWay.set(false);
         }
