@@ -1,6 +1,7 @@
 package moldau.client.engine.admin;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -115,7 +116,9 @@ public final class AdminNodes {
         var request = AdminRequest.of(links, new UpdateFeaturesRequest((int) links.timeoutMs(), updates, validateOnly),
                 UpdateFeaturesResponse.class);
         List<String> names = updates.stream().map(UpdateFeaturesRequest.FeatureUpdate::feature).toList();
-        return BulkCall.together(links, names, _ -> request).checkedBy((name, answer) -> {
+        // Each feature finds its error in the whole response.
+        var call = BulkCall.inOrder(links, names, some -> Collections.nCopies(some.size(), request.await()));
+        return call.checkedBy((name, answer) -> {
             for (var each : answer.results()) {
                 if (each.feature().equals(name)) Refused.check(each.errorCode(), name, each.errorMessage());
             }

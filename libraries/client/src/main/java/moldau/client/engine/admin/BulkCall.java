@@ -2,7 +2,6 @@ package moldau.client.engine.admin;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,11 +57,6 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
             for (int i = 0; i < Math.min(some.size(), rows.size()); i++) found.put(some.get(i), rows.get(i));
             return byKey(some, CompletableFuture.completedFuture(found));
         });
-    }
-
-    /// Creates a call in which each key gets the whole response of any broker.
-    static <K, V> BulkCall<K, V> together(Links links, Collection<K> keys, Function<List<K>, AdminRequest<V>> request) {
-        return inOrder(links, keys, some -> Collections.nCopies(some.size(), request.apply(some).await()));
     }
 
     /// Creates a call with a request for each key.

@@ -38,7 +38,7 @@ final class TopicWatch {
 
     private void checkTopics() {
         try {
-            for (var topic : application.admin().links().metadata(List.copyOf(assigned.keySet()), false).topics()) {
+            for (var topic : application.admin().topics().withBrokers(List.copyOf(assigned.keySet())).topics()) {
                 boolean isGone = topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION;
                 boolean isResized = topic.errorCode() == Errors.NONE
                         && topic.partitions().size() != assigned.get(topic.name());
