@@ -86,7 +86,7 @@ class EveryClientSettingTest {
     @Test
     void admin() throws IllegalAccessException {
         assertEquals(List.of(),
-                complaints(AdminSettings.TABLE, readBy("Admin", "admin."), IgnoredClientSettings.ADMIN));
+                complaints(AdminSettings.TABLE, readBy("engine.admin.", "admin."), IgnoredClientSettings.ADMIN));
     }
 
     @Test
@@ -94,7 +94,8 @@ class EveryClientSettingTest {
         var table = new SettingTable().include(AdminSettings.TABLE);
         table.add(Setting.ofInt("forgotten.ms", 1));
         assertEquals(List.of("retries is read and listed", "forgotten.ms is neither read nor listed"), complaints(
-                table, readBy("Admin", "admin."), IgnoredClientSettings.ADMIN.and("none", AdminSettings.RETRIES)));
+                table, readBy("engine.admin.", "admin."),
+                IgnoredClientSettings.ADMIN.and("none", AdminSettings.RETRIES)));
     }
 
     @Test

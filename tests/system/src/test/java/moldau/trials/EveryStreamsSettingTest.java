@@ -83,7 +83,7 @@ class EveryStreamsSettingTest {
         if (instruction instanceof ConstantInstruction constant && constant.constantValue() instanceof String key) {
             read.add(key);
         } else if (instruction instanceof FieldInstruction field
-                && field.owner().asInternalName().equals("moldau/streams/StreamsSettings")
+                && field.owner().asSymbol().descriptorString().equals(StreamsSettings.class.descriptorString())
                 && StreamsSettings.class.getField(field.name().stringValue()).get(null) instanceof Setting<?> setting) {
             read.add(setting.key());
         }
