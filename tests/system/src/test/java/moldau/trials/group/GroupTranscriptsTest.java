@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// requests in the same order, and writes the same records. [Recording] wrote the transcripts but for
 /// `expressions`, which is our own: Apache's resolves expressions a moment later.
 @Tag("long")
+@Tag("slow")
 class GroupTranscriptsTest {
     private static final List<String> NAMES = List.of("heartbeats", "dance", "static", "subscriptions",
             "offsets", "seen", "assignors", "migration", "limits", "expressions");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dcopied.parts="groups access"` tries only those forms.
 @Tag("long")
+@Tag("slow")
 @Tag("browser")
 class CopiedCommandsTest {
     private static final Path PAGES = Path.of("../../services/console/src/main/resources/moldau/console/web");

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// The commands and the console serve a team that has permissions on one prefix and none on the cluster.
 @Tag("long")
+@Tag("slow")
 @Tag("mixed")
 @Tag("services")
 @Timeout(400)

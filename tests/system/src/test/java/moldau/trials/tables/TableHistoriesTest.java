@@ -56,6 +56,7 @@ class TableHistoriesTest {
     }
 
     @Test
+    @Tag("slow")
     void inABucket() throws Exception {
         try (Place place = Place.minio(home); TestNode node = TestNode.alone(home, Map.of())) {
             run(node.bootstrap(), node.bootstrap(), place);
@@ -63,6 +64,7 @@ class TableHistoriesTest {
     }
 
     @Test
+    @Tag("slow")
     void inACatalogAndFromApacheKafka() throws Exception {
         int[] ports = {FreePort.next(), FreePort.next()};
         Map<String, String> settings = Map.of("controller.quorum.voters", "1@127.0.0.1:" + ports[1],

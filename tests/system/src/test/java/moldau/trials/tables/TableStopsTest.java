@@ -76,6 +76,7 @@ class TableStopsTest {
     }
 
     @Test
+    @Tag("slow")
     void eachCauseStopsOneTableUntilItIsResumed() throws Exception {
         Place.python();
         int longs = register("long");
