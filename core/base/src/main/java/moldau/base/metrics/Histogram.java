@@ -1,5 +1,7 @@
 package moldau.base.metrics;
 
+import java.util.Arrays;
+
 /// A histogram with eight buckets per power of two, so that a value is accurate to an eighth. One thread writes it;
 /// other threads may read slightly stale counts.
 ///
@@ -21,6 +23,11 @@ public final class Histogram {
         long within = Math.clamp(value, 0, VALUE_MAX);
         counts[bucket(within)]++;
         sum += within;
+    }
+
+    void clear() {
+        Arrays.fill(counts, 0);
+        sum = 0;
     }
 
     long countOf(int bucket) {

@@ -90,7 +90,7 @@ final class PartitionFlush {
 
     /// Tells the partition what is durable now, or that its directory has failed.
     void apply() {
-        if (ofLog != null && failure == null) shard.traffic().flushed(tookNanos);
+        if (ofLog != null && failure == null) shard.traffic().flushed(partition, tookNanos);
         if (partition.isGone()) return;
         if (failure != null) {
             shard.broken(partition, failure);

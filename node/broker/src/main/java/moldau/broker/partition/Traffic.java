@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import moldau.base.LogDir;
 import moldau.base.metrics.Counter;
-import moldau.base.metrics.Histogram;
+import moldau.base.metrics.HistogramSnapshot;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.state.share.Acknowledgement;
@@ -36,8 +37,6 @@ public final class Traffic {
             Flaw.OFFSETS_OR_SEQUENCE, rejections("InvalidOffsetOrSequenceRecordsPerSec",
                     "their offsets or sequence numbers are invalid"),
             Flaw.NO_KEY, rejections("NoKeyCompactedTopicRecordsPerSec", "a record for a compacted topic has no key")));
-    private static final Metric FLUSHES = new Metric("kafka.log", "LogFlushStats", "LogFlushRateAndTimeMs",
-            Metric.Kind.TIMER, "Log flushes to disk (fsync) and their duration");
 
     private static final Metric SESSIONS = Metric.gauge(
             SERVER, "FetchSessionCache", "NumIncrementalFetchSessions",
@@ -112,7 +111,7 @@ public final class Traffic {
     private final Counter reassignmentOut = new Counter();
     private final Counter[] invalid =
             Stream.generate(Counter::new).limit(Flaw.values().length).toArray(Counter[]::new);
-    private final Histogram flushes = new Histogram();
+    private final FlushTimes flushes = new FlushTimes();
     private int fetchSessions;
     private int fetchSessionsLost;
 
@@ -206,9 +205,15 @@ public final class Traffic {
         truncated.add(records);
     }
 
-    /// A log was synced.
-    public void flushed(long nanos) {
-        flushes.add(nanos);
+    /// A flush of the partition's log has taken so long.
+    public void flushed(Partition partition, long nanos) {
+        flushes.add(partition, nanos);
+    }
+
+    /// The durations in nanoseconds of the flushes that writes have waited for within the last minute. Call it only on
+    /// the event loop.
+    public Map<LogDir, HistogramSnapshot> recentFlushes(long nowNanos) {
+        return flushes.recent(nowNanos);
     }
 
     /// Updates the metrics of the fetch session cache.
@@ -240,7 +245,7 @@ public final class Traffic {
         to.count(REASSIGNMENT_IN, reassignmentIn.count());
         to.count(REASSIGNMENT_OUT, reassignmentOut.count());
         INVALID.forEach((flaw, metric) -> to.count(metric, invalid[flaw.ordinal()].count()));
-        to.spread(FLUSHES, flushes);
+        flushes.tell(to);
         to.value(SESSIONS, fetchSessions);
         to.count(SESSIONS_LOST, fetchSessionsLost);
     }
