@@ -249,8 +249,8 @@ public final class Backup {
                 .sorted(Comparator.comparing(MetadataResponse.Topic::name)).toList();
         var sources = new ArrayList<Source>();
         if (chosen.isEmpty()) return sources;
-        var configs = admin.configs().ofEach(AdminConfigs.TOPIC,
-                chosen.stream().map(MetadataResponse.Topic::name).toList(), null);
+        var configs = admin.configs().withDurability(admin.configs().ofEach(AdminConfigs.TOPIC,
+                chosen.stream().map(MetadataResponse.Topic::name).toList(), null));
         for (MetadataResponse.Topic each : chosen) {
             if (!configs.containsKey(each.name()) && admin.topics().find(each.name()) == null) {
                 noteDeleted(each);

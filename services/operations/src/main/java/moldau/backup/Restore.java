@@ -411,7 +411,7 @@ public final class Restore {
     /// @return all settings that each topic has then
     private Map<String, Map<String, String>> keepInherited() {
         List<String> names = targets.stream().map(each -> each.wanted.name()).toList();
-        var described = orders.describe(names);
+        var described = admin.configs().withDurability(orders.describe(names));
         var changes = new TreeMap<String, Map<String, String>>();
         var inEffect = new HashMap<String, Map<String, String>>();
         for (Target each : targets) {

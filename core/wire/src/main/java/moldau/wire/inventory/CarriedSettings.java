@@ -13,7 +13,7 @@ public final class CarriedSettings {
             "delete.retention.ms", "min.compaction.lag.ms", "max.compaction.lag.ms", "max.message.bytes",
             "message.timestamp.type");
     private static final String MIN_IN_SYNC = "min.insync.replicas";
-    private static final String DURABILITY = "moldau.durability";
+    public static final String DURABILITY = "moldau.durability";
     private static final String UNCLEAN = "unclean.leader.election.enable";
     /// These have to suit a cluster's brokers and disks. A copy keeps its own, and is reported if they are less safe.
     public static final List<String> OF_SAFETY = List.of(MIN_IN_SYNC, DURABILITY, UNCLEAN);

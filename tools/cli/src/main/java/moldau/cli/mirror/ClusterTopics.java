@@ -27,7 +27,7 @@ final class ClusterTopics implements LocalTopics {
                     CarriedSettings.replicationFactor(each), epoch));
             settings.put(each.name(), new HashMap<>());
         }
-        describe(admin, List.copyOf(outlines.keySet())).forEach((topic, described) -> {
+        admin.configs().withDurability(describe(admin, List.copyOf(outlines.keySet()))).forEach((topic, described) -> {
             for (DescribeConfigsResponse.Config each : described) {
                 if (TopicState.isStored(each)) settings.get(topic).put(each.name(), each.value());
             }

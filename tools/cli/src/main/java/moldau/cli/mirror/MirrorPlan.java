@@ -115,7 +115,8 @@ final class MirrorPlan {
     }
 
     private void compareSafety() {
-        ClusterTopics.describe(source, List.copyOf(copied)).forEach((topic, described) -> {
+        var topics = ClusterTopics.describe(source, List.copyOf(copied));
+        source.configs().withDurability(topics).forEach((topic, described) -> {
             for (String each : CarriedSettings.weakened(CarriedSettings.values(described), local.inEffect(topic))) {
                 found.notes.notCopiedOf(each, topic);
             }

@@ -7,9 +7,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.client.Refused;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
@@ -93,6 +95,20 @@ public final class AdminConfigs {
                 .filter(row -> row.errorCode() == Errors.NONE)
                 .forEach(row -> found.put(row.resourceName(), row.configs()));
         return found;
+    }
+
+    /// Adds to the settings of each topic the `moldau.durability` that it inherits, which Moldau tells only those who
+    /// ask for it by name.
+    public Map<String, List<DescribeConfigsResponse.Config>> withDurability(
+            Map<String, List<DescribeConfigsResponse.Config>> topics) {
+        var all = new TreeMap<>(topics);
+        List<String> inheriting = topics.keySet().stream()
+                .filter(name -> topics.get(name).stream().noneMatch(it -> it.name().equals(CarriedSettings.DURABILITY)))
+                .toList();
+        if (inheriting.isEmpty()) return all;
+        ofEach(TOPIC, inheriting, List.of(CarriedSettings.DURABILITY)).forEach((name, durability) ->
+                all.put(name, Stream.concat(topics.get(name).stream(), durability.stream()).toList()));
+        return all;
     }
 
     /// Describes resources of one type, with the synonyms of their settings.
