@@ -110,7 +110,8 @@ final class Check {
     private void tags(Body body, Struct struct) {
         int expected = 0;
         for (Field field : struct.tagged()) {
-            if (field.tag() >= FIRST_OWN_TAG) expected = Math.max(expected, FIRST_OWN_TAG);
+            // One of our own tags leaves a hole when it is retired.
+            if (field.tag() >= FIRST_OWN_TAG) expected = Math.max(expected, field.tag());
             if (field.tag() != expected) {
                 throw complain(field.line(), "tag " + field.tag() + " of " + field.name()
                         + ": tags are unique and without holes, expected " + expected);

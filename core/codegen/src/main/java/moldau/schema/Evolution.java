@@ -9,7 +9,8 @@ import java.util.Map;
 ///
 /// A version that was stable must still be there, unless it is older than all that are, and every
 /// field of it as it was: name, type, nullability, default, tag, order. Names of structs are ours
-/// and may change; comments too. New versions, and new tagged fields in old ones, are free.
+/// and may change; comments too. New versions, and new tagged fields in old ones, are free. A tagged
+/// field of our own may be retired, because every reader skips the tags that it does not know.
 final class Evolution {
     private Evolution() {}
 
@@ -64,6 +65,8 @@ final class Evolution {
         List<Field> young = at(is, version);
         young.removeIf(field -> field.tagged()
                 && old.stream().noneMatch(it -> it.tagged() && it.tag() == field.tag()));
+        old.removeIf(field -> field.tag() >= Check.FIRST_OWN_TAG
+                && young.stream().noneMatch(it -> it.tag() == field.tag()));
         if (old.size() != young.size()) {
             throw new Complaint(file, was.line(), before.name() + " version " + version + " had "
                     + names(old) + ", now " + names(young));

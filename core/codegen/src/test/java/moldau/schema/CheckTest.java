@@ -19,8 +19,8 @@ class CheckTest {
                 complaint("  a  int32  tag 0", "  b  int32  tag 0"));
         assertEquals("Test.api:5: tag 2 of b: tags are unique and without holes, expected 1",
                 complaint("  a  int32  tag 0", "  b  int32  tag 2"));
-        assertEquals("Test.api:6: tag 10002 of c: tags are unique and without holes, expected 10001",
-                complaint("  a  int32  tag 0", "  b  int32  tag 10000", "  c  int32  tag 10002"));
+        assertEquals("Test.api:6: tag 10002 of c: tags are unique and without holes, expected 10003",
+                complaint("  a  int32  tag 0", "  b  int32  tag 10002", "  c  int32  tag 10002"));
         assertEquals("Test.api:4: a tag before the first flexible version",
                 complaint("  a  int32  v1+ tag 0"));
     }

@@ -277,7 +277,7 @@ class LogTruncationTest {
             try (var builder = new BatchBuilder()) {
                 builder.begin(offset).append(1, null, entry.value().getBytes(UTF_8));
                 all.put(builder.build(new Head(Head.DEFAULT.compression(), offset, entry.epoch(), 7, (short) 0, 0,
-                        isMarker, isMarker, Head.DEFAULT.appendTimeMs(), false)));
+                        isMarker, isMarker, Head.DEFAULT.appendTimeMs())));
             }
         }
         return all.flip();

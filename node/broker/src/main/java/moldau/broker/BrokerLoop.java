@@ -44,7 +44,6 @@ import moldau.broker.controller.LogReports;
 import moldau.broker.controller.RefusedTopics;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
-import moldau.broker.coordinator.FlushedTopics;
 import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.MissedMarkers;
 import moldau.broker.coordinator.ProducerIds;
@@ -235,19 +234,18 @@ final class BrokerLoop {
         Needs needs = common.needs();
         var brokers = sharedBrokers(common, "txn");
         var shareConfigs = new ShareGroupConfigs(configs, shard::image);
-        var flushed = new FlushedTopics(shard, configs);
         var groups = new GroupCoordinators(shard, GroupCoordinatorSettings.limits(settings),
                 new ConsumerGroupConfigs(configs, shard::image), shareConfigs,
                 new StreamsGroupConfigs(configs, shard::image), new DisconnectConfigs(settings, shard::image),
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
-                common.observer().histories(world, shard.loop()), flushed,
+                common.observer().histories(world, shard.loop()),
                 (partition, why) -> LOG.error("Cannot load the groups of {}", partition, why));
         var producerIds = new ProducerIds(
                 node.nodeId(), needs.brokerEpoch(), needs.controller(), shard.loop(), shard::image);
         var missed = new MissedMarkers(node.nodeId(), shard, needs.controller(), needs.brokerEpoch());
         components.add(missed);
         var transactions = new TransactionCoordinators(shard, TransactionSettings.limits(settings), producerIds,
-                common.markers().transport(brokers), missed, flushed,
+                common.markers().transport(brokers), missed,
                 (partition, why) -> LOG.error("Cannot load the transactions of {}", partition, why));
         var participation = new Participation(shard, common.shards(), common.locals(), brokers,
                 Participation.Patience.of(settings, () -> configs.layers(shard.image()).effective()),

@@ -141,14 +141,6 @@ public final class Producers {
         return producer != null && producer.transactionStart >= 0 && producer.epoch == epoch;
     }
 
-    /// The offset after the last record of the producer's open transaction: 0 if it has none, and `Long.MAX_VALUE` if
-    /// that is not known.
-    public long endOfOpenTransaction(long producerId) {
-        Producer producer = find(producerId);
-        if (producer == null || producer.transactionStart < 0) return 0;
-        return producer.lastOffset() < producer.transactionStart ? Long.MAX_VALUE : producer.lastOffset() + 1;
-    }
-
     /// Whether a transaction is open that was restored from remote storage, and that no coordinator will ever end.
     public boolean hasForeignTransactions() {
         return Arrays.stream(slots).anyMatch(each -> each != null && each.coordinatorEpoch == FOREIGN_COORDINATOR);

@@ -17,7 +17,7 @@ import moldau.base.fault.Malformed;
 ///  17     4  crc                   CRC-32C of everything from attributes to the end
 ///  21     2  attributes            bits 0-2 codec, 3 append time, 4 transactional, 5 control,
 ///                                  6 baseTimestamp is a delete horizon (KIP-534),
-///                                  14 a flush is demanded (Moldau's own), the others zero
+///                                  14 is ignored (Moldau 1.0.0 has set it), the others zero
 ///  23     4  lastOffsetDelta       lastOffset = baseOffset + this; kept by compaction
 ///  27     8  baseTimestamp         ms; what records' deltas are from; or the delete horizon
 ///  35     8  maxTimestamp          ms; largest of the records, or the append time
@@ -83,8 +83,6 @@ public final class Batch {
     static final int TRANSACTIONAL = 0x10;
     static final int CONTROL = 0x20;
     static final int DELETE_HORIZON = 0x40;
-    /// Far from Kafka's bits, in the byte that Apache Kafka does not read.
-    static final int DEMANDS_FLUSH = 0x4000;
 
     static final int LEGACY_AT_CRC = 12;
     static final int LEGACY_AT_ATTRIBUTES = 17;
@@ -325,11 +323,6 @@ public final class Batch {
         return !isLegacy() && (attributes() & DELETE_HORIZON) != 0;
     }
 
-    /// Whether a replica of an internal topic holds this batch only once it is flushed, whatever the log's settings.
-    public boolean demandsFlush() {
-        return !isLegacy() && (attributes() & DEMANDS_FLUSH) != 0;
-    }
-
     /// When tombstones and markers in it may be removed, ms; [#NO_TIMESTAMP] if not set.
     public long deleteHorizonMs() {
         return hasDeleteHorizon() ? baseTimestamp() : NO_TIMESTAMP;
@@ -405,14 +398,6 @@ public final class Batch {
         buffer.putLong(start + AT_PRODUCER_ID, producerId);
         buffer.putShort(start + AT_PRODUCER_EPOCH, producerEpoch);
         buffer.putInt(start + AT_BASE_SEQUENCE, baseSequence);
-        patchCrc();
-        readHeader();
-    }
-
-    /// Makes [#demandsFlush] true, and sets the CRC.
-    public void patchDemandsFlush() {
-        assert !isLegacy();
-        buffer.putShort(start + AT_ATTRIBUTES, (short) (attributes() | DEMANDS_FLUSH));
         patchCrc();
         readHeader();
     }

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 /// @param baseSequence of the producer; wraps
 /// @param control whether the records are the log's own
 /// @param appendTimeMs [Batch#NO_TIMESTAMP] for records with their own times
-/// @param demandsFlush see [Batch#demandsFlush]
 public record Head(
         Compression compression,
         long baseOffset,
@@ -19,59 +18,53 @@ public record Head(
         int baseSequence,
         boolean transactional,
         boolean control,
-        long appendTimeMs,
-        boolean demandsFlush) {
+        long appendTimeMs) {
 
     /// What a client without idempotence sends.
     public static final Head DEFAULT = new Head(
         Compression.NONE, 0, Batch.NO_LEADER_EPOCH, Batch.NO_PRODUCER_ID, Batch.NO_PRODUCER_EPOCH,
-        Batch.NO_SEQUENCE, false, false, Batch.NO_TIMESTAMP, false);
+        Batch.NO_SEQUENCE, false, false, Batch.NO_TIMESTAMP);
 
     /// All that `batch` says, at `compression`.
     public static Head of(Batch batch, Compression compression) {
         return new Head(compression, batch.baseOffset(), batch.leaderEpoch(), batch.producerId(),
             batch.producerEpoch(), batch.baseSequence(), batch.isTransactional(),
-            batch.isControl(), batch.isAppendTime() ? batch.maxTimestamp() : Batch.NO_TIMESTAMP, batch.demandsFlush());
+            batch.isControl(), batch.isAppendTime() ? batch.maxTimestamp() : Batch.NO_TIMESTAMP);
     }
 
     public Head withCompression(Compression compression) {
         return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
+            baseSequence, transactional, control, appendTimeMs);
     }
 
     public Head withBaseOffset(long baseOffset) {
         return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
+            baseSequence, transactional, control, appendTimeMs);
     }
 
     public Head withLeaderEpoch(int leaderEpoch) {
         return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
+            baseSequence, transactional, control, appendTimeMs);
     }
 
     public Head withProducer(long producerId, short producerEpoch, int baseSequence) {
         return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
+            baseSequence, transactional, control, appendTimeMs);
     }
 
     public Head withTransactional(boolean transactional) {
         return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
+            baseSequence, transactional, control, appendTimeMs);
     }
 
     public Head withControl(boolean control) {
         return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
+            baseSequence, transactional, control, appendTimeMs);
     }
 
     public Head withAppendTimeMs(long appendTimeMs) {
         return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
-    }
-
-    public Head withDemandsFlush(boolean demandsFlush) {
-        return new Head(compression, baseOffset, leaderEpoch, producerId, producerEpoch,
-            baseSequence, transactional, control, appendTimeMs, demandsFlush);
+            baseSequence, transactional, control, appendTimeMs);
     }
 
     /// What a batch's header says of its records.
@@ -103,7 +96,6 @@ public record Head(
         attributes |= appendTimeMs == Batch.NO_TIMESTAMP ? 0 : Batch.APPEND_TIME;
         attributes |= transactional ? Batch.TRANSACTIONAL : 0;
         attributes |= control ? Batch.CONTROL : 0;
-        attributes |= demandsFlush ? Batch.DEMANDS_FLUSH : 0;
         return (short) attributes;
     }
 }

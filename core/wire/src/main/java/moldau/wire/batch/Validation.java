@@ -250,8 +250,8 @@ public final class Validation implements AutoCloseable {
         }
         records.over(batch, Rules.UNPACKED_BYTES_MAX);
         Compression compression = rules.keepsCodec() ? Compression.of(target) : rules.compression();
-        rewriter.begin(Head.of(batch, compression).withAppendTimeMs(appendTimeMs).withDemandsFlush(false),
-                Batch.NO_TIMESTAMP, rules.batchBytesMax());
+        rewriter.begin(Head.of(batch, compression).withAppendTimeMs(appendTimeMs), Batch.NO_TIMESTAMP,
+                rules.batchBytesMax());
         for (int offset = 0; records.nextKey(); offset++) {
             rewriter.copy(records, offset);
         }

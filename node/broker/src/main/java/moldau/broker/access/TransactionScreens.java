@@ -106,7 +106,6 @@ final class TransactionScreens {
         if (access.sees(AclOperation.ALTER) || access.may(AclOperation.CLUSTER_ACTION)) return Screened.all(question);
         WriteTxnMarkersResponse refusal = WriteTxnMarkersResponse.DEFAULT.withPaused(question.pause() == null ? null
                 : WriteTxnMarkersResponse.Paused.DEFAULT.withErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED));
-        if (question.flush() != null) refusal = refusal.withFlushErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED);
         return Screened.refused(refusal.withRestored(question.restores().stream()
                 .map(_ -> WriteTxnMarkersResponse.Restored.DEFAULT.withErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED))
                 .toList()).withMarkers(question.markers().stream()

@@ -172,7 +172,6 @@ final class Appends {
     }
 
     private void take(Producing.Part part, Partition partition, ByteBuffer records, int bytes) {
-        boolean demandsFlush = partition.flushDemands().isDemandedBy(records);
         switch (validation.validate(records, partition.rules(), part.version(), shard.clock().wallMs())) {
             case Validated.Rejected no -> {
                 part.reject(no);
@@ -181,7 +180,6 @@ final class Appends {
             case Validated.Accepted yes -> {
                 ByteBuffer batch = yes.buffer();
                 batch.limit(yes.position() + yes.size()).position(yes.position());
-                if (demandsFlush) new Batch().wrap(batch).patchDemandsFlush();
                 try {
                     Appended appended = overtakes(part, partition, batch)
                             ? new Appended.OutOfOrder(0, part.stamp().sequence())

@@ -11,6 +11,7 @@ import moldau.broker.config.ConfigDescriptions;
 import moldau.broker.config.ConfigEntry;
 import moldau.broker.config.ConfigLayers;
 import moldau.broker.config.Configs;
+import moldau.broker.config.InternalTopics;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.logging.LogLevels;
@@ -73,7 +74,9 @@ public final class DescribeConfigs implements Handler {
                     yield wrong(asked, Errors.UNKNOWN_TOPIC_OR_PARTITION, null);
                 }
                 Map<String, String> own = image.config(ConfigResource.topic(name)).toMap();
-                yield found(asked, body, ConfigDescriptions.topic(layers, own, wanted));
+                yield found(asked, body, InternalTopics.has(name)
+                        ? ConfigDescriptions.internalTopic(layers, own, wanted)
+                        : ConfigDescriptions.topic(layers, own, wanted));
             }
             case ConfigResource.BROKER -> {
                 if (name.isEmpty()) {

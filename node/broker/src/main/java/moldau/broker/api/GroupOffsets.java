@@ -5,7 +5,6 @@ import java.util.function.Consumer;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
-import moldau.broker.coordinator.FlushedTopics;
 import moldau.broker.mirror.MirrorCommits;
 import moldau.broker.partition.Partition;
 import moldau.state.group.GroupErrors;
@@ -84,25 +83,14 @@ final class GroupOffsets {
 
     private void verify(
             Request request, TxnOffsetCommitRequest body, Partition partition, Runnable next, Consumer<Short> refuse) {
-        Local local = locals[partition.shard().loop().index()];
         var writer = new Participation.Writer(body.transactionalId(), body.producerId(), body.producerEpoch(),
-                request.version() >= JOINS_SINCE, new FlushedTopics(partition.shard(), local.configs()).dependOn(body));
-        local.participation().ask(partition, writer, new Participation.Verdict() {
-            @Override
-            public void is(short verdict) {
-                request.run(() -> {
-                    short error = verdict != Errors.NONE ? TransactionErrors.ofOffsets(verdict, request.version())
-                            : producerError(partition, body);
-                    if (error != Errors.NONE) refuse.accept(error);
-                    else next.run();
-                });
-            }
-
-            @Override
-            public void isFlushed() {
-                local.groups().flushing(partition.index(), () -> is(Errors.NONE));
-            }
-        });
+                request.version() >= JOINS_SINCE);
+        locals[partition.shard().loop().index()].participation().ask(partition, writer, verdict -> request.run(() -> {
+            short error = verdict != Errors.NONE ? TransactionErrors.ofOffsets(verdict, request.version())
+                    : producerError(partition, body);
+            if (error != Errors.NONE) refuse.accept(error);
+            else next.run();
+        }));
     }
 
     /// The log would refuse such a producer's batch. No coordinator has checked it if verification is switched off.

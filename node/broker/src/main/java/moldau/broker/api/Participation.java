@@ -65,21 +65,11 @@ public final class Participation {
     /// A transactional producer that wants to write.
     ///
     /// @param add whether to add the partition to the transaction, rather than only verify it
-    /// @param needsFlush whether it commits offsets of a topic with `fsync`, which the coordinator has to learn
-    record Writer(String transactionalId, long producerId, short epoch, boolean add, boolean needsFlush) {
-        Writer(String transactionalId, long producerId, short epoch, boolean add) {
-            this(transactionalId, producerId, epoch, add, false);
-        }
-    }
+    record Writer(String transactionalId, long producerId, short epoch, boolean add) {}
 
     interface Verdict {
         /// @param error [Errors#NONE] if the batch may be appended now
         void is(short error);
-
-        /// Instead of [#is]: the batch may be appended, and topics with `fsync` depend on its transaction.
-        default void isFlushed() {
-            is(Errors.NONE);
-        }
     }
 
     /// A pending request to the transaction coordinator. If a bug fails it, the waiting writes get a retriable error.
@@ -93,7 +83,6 @@ public final class Participation {
         long pauseNanos = 1_000_000;
         /// The producer's transaction ended here while the coordinator was asked.
         boolean ended;
-        boolean needsFlush;
 
         Verification(Partition partition, Writer writer, long beganNanos, long deadlineNanos) {
             this.beganNanos = beganNanos;
@@ -143,7 +132,7 @@ public final class Participation {
     void ask(Partition partition, Writer writer, Verdict verdict) {
         boolean known = continues(partition, writer.producerId(), writer.epoch());
         boolean isTrusted = !writer.add() && !patience.isVerifying().getAsBoolean() && !mayHaveMissedMarkers(partition);
-        if ((known || isTrusted) && !writer.needsFlush() && !mayBeFlushed(partition, writer)) {
+        if (known || isTrusted) {
             verdict.is(Errors.NONE);
             return;
         }
@@ -161,14 +150,6 @@ public final class Participation {
         asked.verdicts.add(verdict);
         pending.add(asked);
         asked.run(() -> sendVerification(asked));
-    }
-
-    /// Whether a flush was demanded since the transaction last wrote to the partition, perhaps for its sake.
-    private static boolean mayBeFlushed(Partition partition, Writer writer) {
-        long demandedEnd = partition.flushDemands().end();
-        if (demandedEnd == 0 || partition.syncing().flushesEveryWrite()) return false;
-        long openEnd = partition.log().producers().endOfOpenTransaction(writer.producerId());
-        return openEnd > 0 && demandedEnd >= openEnd;
     }
 
     /// Without verification, only markers tell a partition that a producer is fenced, and a deleted topic takes none.
@@ -201,7 +182,7 @@ public final class Participation {
                 writer.transactionalId(), writer.producerId(), writer.epoch(), !writer.add(),
                 List.of(new AddPartitionsToTxnRequest.Topic(asked.partition.name().topic(),
                         List.of(asked.partition.name().partition()), asked.partition.topicId(),
-                        asked.partition.knownEpoch())), writer.needsFlush());
+                        asked.partition.knownEpoch())));
         if (brokers.isSelf(leader)) {
             Shard there = shards.of(topic.id(), index);
             there.run(asked.task(() -> locals.get(there.loop().index()).transactions().addPartitions(index, question,
@@ -225,7 +206,6 @@ public final class Participation {
     }
 
     private void answered(Verification asked, AddPartitionsToTxnResponse.Transaction answer) {
-        asked.needsFlush = answer.needsFlush();
         handleResult(asked, answer.topicResults().getFirst().resultsByPartition().getFirst().partitionErrorCode());
     }
 
@@ -245,10 +225,7 @@ public final class Participation {
         short verdict = error == Errors.NONE && asked.ended ? Errors.TRANSACTION_ABORTABLE : error;
         times.add(shard.clock().nowNanos() - asked.beganNanos);
         if (verdict != Errors.NONE) failures.one();
-        while (asked.verdicts.poll() instanceof Verdict next) {
-            if (verdict == Errors.NONE && asked.needsFlush) next.isFlushed();
-            else next.is(verdict);
-        }
+        while (asked.verdicts.poll() instanceof Verdict next) next.is(verdict);
     }
 
     /// On any thread.

@@ -25,7 +25,6 @@ import moldau.log.Producers;
 import moldau.state.Transaction;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
-import moldau.wire.batch.Batch;
 import moldau.wire.batch.EndMarker;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersRequest.Marker;
@@ -69,11 +68,6 @@ public final class WriteTxnMarkers implements Handler {
 
     /// Writes the markers. Must be called on the requester's event loop, where `answer` gets the response.
     public void write(WriteTxnMarkersRequest body, Requester requester, Consumer<WriteTxnMarkersResponse> answer) {
-        if (body.flush() != null && body.markers().isEmpty()) {
-            flush(body.flush(), requester, error -> requester.back(
-                    () -> answer.accept(WriteTxnMarkersResponse.DEFAULT.withFlushErrorCode(error))));
-            return;
-        }
         Loop home = requester.loop();
         var gather = new Gather<Short>(requester, errors -> answer.accept(answer(body, errors)));
         var byShard = new LinkedHashMap<Shard, List<Row>>();
@@ -90,19 +84,6 @@ public final class WriteTxnMarkers implements Handler {
         byShard.forEach((shard, rows) -> shard.run(() -> write(shard, rows, requester),
                 () -> rows.forEach(each -> each.slot.put(Errors.REQUEST_TIMED_OUT))));
         gather.allAsked();
-    }
-
-    private void flush(WriteTxnMarkersRequest.Flush asked, Requester requester, Consumer<Short> error) {
-        Shard shard = shards.of(Uuid.ZERO, CoordinatorTopics.OFFSETS, asked.partitionIndex(), requester.loop());
-        shard.run(requester.task(() -> {
-            Partition partition = shard.partition(CoordinatorTopics.OFFSETS, asked.partitionIndex());
-            if (partition == null || !partition.isLeader() || !shard.loadProducers(partition)) {
-                error.accept(Errors.NOT_LEADER_OR_FOLLOWER);
-                return;
-            }
-            locals.get(shard.loop().index()).groups().flushOffsets(partition, asked.producerId(), Routing.backTo(
-                    requester, _ -> error.accept(Errors.NONE), why -> error.accept(TransactionErrors.code(why))));
-        }), () -> error.accept(Errors.REQUEST_TIMED_OUT));
     }
 
     /// One marker for one partition.
@@ -223,7 +204,6 @@ public final class WriteTxnMarkers implements Handler {
         ByteBuffer batch = new EndMarker(marker.transactionResult(), marker.coordinatorEpoch())
                 .batch(marker.producerId(), marker.producerEpoch(), shard.clock().wallMs());
         boolean ofOffsets = partition.name().topic().equals(CoordinatorTopics.OFFSETS);
-        if (ofOffsets && marker.needsFlush()) new Batch().wrap(batch).patchDemandsFlush();
         switch (partition.append(batch, Origin.COORDINATOR)) {
             case Appended.At at -> {
                 long offset = at.lastOffset();

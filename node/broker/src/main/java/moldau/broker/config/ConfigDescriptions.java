@@ -70,6 +70,17 @@ public final class ConfigDescriptions {
         return entries;
     }
 
+    /// As [#topic], for one of the [InternalTopics], whose durability follows no setting.
+    public static List<ConfigEntry> internalTopic(
+            ConfigLayers layers, Map<String, String> overrides, Collection<String> wanted) {
+        Setting<String> durability = TopicSettings.MOLDAU_DURABILITY;
+        var synonym = new Synonym(durability.key(), InternalTopics.DURABILITY,
+                overrides.containsKey(durability.key()) ? ConfigSource.TOPIC : ConfigSource.DEFAULT);
+        ConfigEntry fixed = entry(durability, InternalTopics.DURABILITY, false, List.of(synonym));
+        return topic(layers, overrides, wanted).stream()
+                .map(each -> each.key().equals(durability.key()) ? fixed : each).toList();
+    }
+
     /// @param overrides what the group sets itself; empty for a group nobody has seen
     public static List<ConfigEntry> group(
             ConfigLayers layers, Map<String, String> overrides, Collection<String> wanted) {

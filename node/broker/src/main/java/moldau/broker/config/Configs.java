@@ -84,10 +84,11 @@ public final class Configs implements TopicTuning.Source {
                 .of(layers(image), image.config(ConfigResource.topic(topic)));
     }
 
-    /// An internal topic without a time limit needs all its records, so the node's limit of size does not apply (I57).
-    /// Some releases of Apache Kafka create such topics without saying so.
+    /// An internal topic always flushes. One without a time limit needs all its records, so the node's limit of size
+    /// does not apply (I57). Some releases of Apache Kafka create such topics without saying so.
     private static TopicTuning stateTuning(ConfigLayers layers, Map<String, String> overrides) {
         var own = new LinkedHashMap<>(overrides);
+        own.put(TopicSettings.MOLDAU_DURABILITY.key(), InternalTopics.DURABILITY);
         if ("-1".equals(own.get(TopicSettings.RETENTION_MS.key()))) {
             own.putIfAbsent(TopicSettings.RETENTION_BYTES.key(), "-1");
         }

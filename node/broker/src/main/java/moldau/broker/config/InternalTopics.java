@@ -1,11 +1,15 @@
 package moldau.broker.config;
 
-import java.util.Set;
+import java.util.List;
 
 /// The topics that brokers create for themselves, and load from their own disks.
 public final class InternalTopics {
-    private static final Set<String> ALL =
-            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", TieringSettings.METADATA_TOPIC);
+    /// Their `moldau.durability`, whatever is set. All topics share them, so a power failure would otherwise keep the
+    /// records of a flushed topic, and take its offsets or the decisions of its transactions.
+    public static final String DURABILITY = "fsync";
+
+    public static final List<String> ALL =
+            List.of("__consumer_offsets", "__transaction_state", "__share_group_state", TieringSettings.METADATA_TOPIC);
 
     private InternalTopics() {}
 

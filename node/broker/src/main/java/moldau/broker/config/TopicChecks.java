@@ -18,6 +18,7 @@ final class TopicChecks {
         if (complaint.isEmpty()) {
             complaint = TieredTopicChecks.complaint(layers, name, before, TopicConfigs.effective(layers, after));
         }
+        if (complaint.isEmpty() && InternalTopics.has(name)) complaint = newDurability(name, before, after);
         if (complaint.isEmpty()) complaint = newConflict(layers, before, after);
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_CONFIG, complaint);
     }
@@ -40,6 +41,16 @@ final class TopicChecks {
             }
         }
         return "";
+    }
+
+    /// A value that an earlier release has stored has no effect, and must not block other changes.
+    private static String newDurability(String internalTopic, Map<String, String> before, Map<String, String> after) {
+        String key = TopicSettings.MOLDAU_DURABILITY.key();
+        String wanted = after.get(key);
+        if (wanted == null || wanted.equals(before.get(key))) return "";
+        if (wanted.strip().equalsIgnoreCase(InternalTopics.DURABILITY)) return "";
+        return internalTopic + " is an internal topic that is always flushed, because other topics depend on it. Set "
+                + key + "=replicated on those topics, or on the nodes.";
     }
 
     /// A change of the brokers' defaults can bring a topic's own values into conflict, and a node's file can contradict

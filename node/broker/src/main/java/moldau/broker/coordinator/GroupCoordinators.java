@@ -39,14 +39,10 @@ import moldau.wire.WireWriter;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
-import moldau.wire.record.OffsetCommitKey;
 
 /// The group coordinators of one shard: one for each partition of `__consumer_offsets` that we lead
 /// there. On the shard's loop.
 public final class GroupCoordinators implements Component {
-    /// The tombstone of an offset that cannot exist. It changes nothing, and carries a demand to flush.
-    private static final GroupRecord NOTHING = new GroupRecord.Offset(new OffsetCommitKey("", "", -1), null);
-
     private final Shard shard;
     private final GroupHistories histories;
     private final Coordinators<GroupRecord, GroupCoordinator> coordinators;
@@ -73,11 +69,11 @@ public final class GroupCoordinators implements Component {
     public GroupCoordinators(
             Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
             StreamsLimits.OfGroup streamsLimits, DisconnectPolicy disconnects, int commitTimeoutMs, Random random,
-            GroupHistories histories, FlushedTopics flushed, BiConsumer<Partition, RuntimeException> cannotLoad) {
+            GroupHistories histories, BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.histories = histories;
         this.shard = shard;
         var topics = new TopicsOfShard(shard);
-        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.OFFSETS, new Format(flushed),
+        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.OFFSETS, new Format(),
                 () -> new GroupCoordinator(
                         limits, consumerLimits, shareLimits, streamsLimits, disconnects, topics, random),
                 commitTimeoutMs, cannotLoad);
@@ -186,22 +182,6 @@ public final class GroupCoordinators implements Component {
         coordinators.ask(partition, reply, machine -> owed -> question.ask(machine, caller, owed));
     }
 
-    /// Runs `asking`, and has all that it writes to the partition flushed before it is answered.
-    public void flushing(int partition, Runnable asking) {
-        var hosted = coordinators.at(partition);
-        if (hosted == null) asking.run();
-        else hosted.flushing(asking);
-    }
-
-    /// Replies when the offsets of the producer's open transaction are flushed on all in-sync replicas.
-    public void flushOffsets(Partition partition, long producerId, Reply<Boolean> reply) {
-        long end = partition.log().producers().endOfOpenTransaction(producerId);
-        boolean isDemanded = partition.syncing().flushesEveryWrite() || partition.flushDemands().covers(end);
-        List<GroupRecord> records = isDemanded ? List.of() : List.of(NOTHING);
-        flushing(partition.index(),
-                () -> coordinators.ask(partition.index(), reply, _ -> _ -> Decision.of(records, true)));
-    }
-
     /// A connection has closed that members of groups may have used. Callable from any loop.
     public void closed(Presence connection) {
         shard.loop().insist(() -> {
@@ -231,12 +211,7 @@ public final class GroupCoordinators implements Component {
         public void refused(Refusal why) {} // expiry will find them
     };
 
-    private record Format(FlushedTopics flushed) implements RecordFormat<GroupRecord> {
-        @Override
-        public boolean needsFlush(GroupRecord record) {
-            return flushed.dependOn(record);
-        }
-
+    private record Format() implements RecordFormat<GroupRecord> {
         @Override
         public GroupRecord read(ByteBuffer key, ByteBuffer value) {
             return GroupRecords.read(key, value);

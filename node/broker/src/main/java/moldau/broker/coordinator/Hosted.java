@@ -25,7 +25,6 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
     private final Partition partition;
     private final int leaderEpoch;
     private final M machine;
-    private final PartitionLog<R> log;
     private final Runtime<R> runtime;
     private final Loading<R> loading;
     private final Shard shard;
@@ -51,8 +50,7 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
         this.shard = partition.shard();
         this.machine = machine;
         this.complaints = complaints;
-        this.log = new PartitionLog<>(partition, format);
-        this.runtime = new Runtime<>(machine, log, commitTimeoutMs);
+        this.runtime = new Runtime<>(machine, new PartitionLog<>(partition, format), commitTimeoutMs);
         this.loading = new Loading<>(partition, format, runtime, this, this::loaded);
         this.loadWaiters = new LoadWaiters(shard.loop(), shard.clock());
     }
@@ -153,11 +151,6 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
             failed(bug);
             if (!noted.isGiven) noted.refused(Refusal.NOT_LEADER);
         }
-    }
-
-    /// See [PartitionLog#flushing].
-    void flushing(Runnable asking) {
-        log.flushing(asking);
     }
 
     /// The runtime does not know the question that was being decided when a bug struck.

@@ -45,7 +45,6 @@ public final class MarkerSender {
     private final Shard shard;
     private final Transport transport;
     private final MissedMarkers missed;
-    private final FlushedTopics flushed;
     private final GuardedJob job;
     private final Requester requester;
     private final List<Hosted<TransactionRecord, TransactionCoordinator>> followed = new ArrayList<>();
@@ -91,8 +90,9 @@ public final class MarkerSender {
         Marker marker(List<WriteTxnMarkersRequest.Topic> topics) {
             return new Marker(transaction.value().producerId(), transaction.value().producerEpoch(),
                     transaction.committed(), topics, of.leaderEpoch(),
-                    (byte) transaction.value().clientTransactionVersion(), flushed.dependOn(transaction.value()),
-                    keepsEpoch() ? transaction.offset() : -1, keepsEpoch() && isResent);
+                    (byte) transaction.value().clientTransactionVersion())
+                    .withDecisionOffset(keepsEpoch() ? transaction.offset() : -1)
+                    .withIsResent(keepsEpoch() && isResent);
         }
 
         /// Whether the producer's next transaction can have the epoch of these markers.
@@ -163,8 +163,7 @@ public final class MarkerSender {
         }
     }
 
-    MarkerSender(Shard shard, Transport transport, MissedMarkers missed, FlushedTopics flushed) {
-        this.flushed = flushed;
+    MarkerSender(Shard shard, Transport transport, MissedMarkers missed) {
         this.missed = missed;
         this.shard = shard;
         this.transport = transport;

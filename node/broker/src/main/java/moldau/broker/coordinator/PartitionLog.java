@@ -23,22 +23,11 @@ final class PartitionLog<R> implements RecordLog<R> {
     private final BatchBuilder builder = new BatchBuilder();
     private final WireWriter key = new WireWriter();
     private final WireWriter value = new WireWriter();
-    private boolean flushesAll;
 
     PartitionLog(Partition partition, RecordFormat<R> format) {
         this.partition = partition;
         this.format = format;
         this.refused = new Refused(partition.shard().clock());
-    }
-
-    /// Whatever `appending` appends demands a flush, also where its records do not show the need.
-    void flushing(Runnable appending) {
-        flushesAll = true;
-        try {
-            appending.run();
-        } finally {
-            flushesAll = false;
-        }
     }
 
     @Override
@@ -56,7 +45,7 @@ final class PartitionLog<R> implements RecordLog<R> {
             if (!e.isTooLong()) throw e;
             return new Appended.Failed(Refusal.TOO_LARGE);
         }
-        ByteBuffer batch = builder.build(head(transaction).withDemandsFlush(needsFlush(records)));
+        ByteBuffer batch = builder.build(head(transaction));
         try {
             return switch (partition.append(batch, Origin.COORDINATOR)) {
                 case moldau.log.Appended.At at -> written(at.lastOffset());
@@ -71,12 +60,6 @@ final class PartitionLog<R> implements RecordLog<R> {
             partition.shard().broken(partition, fault);
             return new Appended.Failed(Refusal.STORAGE);
         }
-    }
-
-    private boolean needsFlush(List<R> records) {
-        if (partition.syncing().flushesEveryWrite()) return false;
-        for (R record : records) if (flushesAll || format.needsFlush(record)) return true;
-        return false;
     }
 
     private Appended noSpace() {

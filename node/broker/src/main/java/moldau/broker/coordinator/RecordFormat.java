@@ -9,9 +9,6 @@ interface RecordFormat<R> {
     /// @return null for a record of a type we do not know, which is skipped
     R read(ByteBuffer key, ByteBuffer value);
 
-    /// Whether the record counts only once it is flushed. See [FlushedTopics].
-    boolean needsFlush(R record);
-
     void writeKey(R record, WireWriter out);
 
     /// @return whether there is a value; false for a tombstone, and then nothing was written

@@ -43,8 +43,7 @@ public final class ShareCoordinators implements Component {
         this.account = memory.open();
         this.shard = shard;
         this.pruneMs = settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS);
-        var format = new Format(new FlushedTopics(shard, configs));
-        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.SHARES, format, () -> {
+        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.SHARES, new Format(), () -> {
             var machine = new ShareCoordinator(new ShareCoordinator.Pace(
                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS)),
@@ -122,12 +121,7 @@ public final class ShareCoordinators implements Component {
         }));
     }
 
-    private record Format(FlushedTopics flushed) implements RecordFormat<ShareStateRecord> {
-        @Override
-        public boolean needsFlush(ShareStateRecord record) {
-            return flushed.dependOn(record);
-        }
-
+    private record Format() implements RecordFormat<ShareStateRecord> {
         @Override
         public ShareStateRecord read(ByteBuffer key, ByteBuffer value) {
             return ShareStateRecord.read(key, value);

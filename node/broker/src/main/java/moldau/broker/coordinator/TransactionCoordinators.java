@@ -6,12 +6,10 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.base.metrics.Durations;
-import moldau.broker.connection.Requester;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.state.Decision;
-import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.Features;
@@ -25,7 +23,6 @@ import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnResponse;
 import moldau.wire.message.EndTxnRequest;
 import moldau.wire.message.EndTxnResponse;
-import moldau.wire.record.TransactionLogValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +39,6 @@ public final class TransactionCoordinators implements Component {
     private final Shard shard;
     private final ProducerIds producerIds;
     private final MarkerSender markers;
-    private final FlushedTopics flushed;
-    private final OffsetFlushes offsets;
     private final CommitPauses pauses;
     private final Coordinators<TransactionRecord, TransactionCoordinator> coordinators;
 
@@ -58,13 +53,11 @@ public final class TransactionCoordinators implements Component {
     /// @param transport sends markers to the leaders of partitions
     public TransactionCoordinators(
             Shard shard, TransactionLimits limits, ProducerIds producerIds, MarkerSender.Transport transport,
-            MissedMarkers missed, FlushedTopics flushed, BiConsumer<Partition, RuntimeException> cannotLoad) {
+            MissedMarkers missed, BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         this.producerIds = producerIds;
-        this.markers = new MarkerSender(shard, transport, missed, flushed);
-        this.flushed = flushed;
-        this.offsets = new OffsetFlushes(shard, transport);
-        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.TRANSACTIONS, new Format(shard, flushed),
+        this.markers = new MarkerSender(shard, transport, missed);
+        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.TRANSACTIONS, new Format(shard),
                 () -> new TransactionCoordinator(limits), COMMIT_TIMEOUT_MS, cannotLoad);
         this.pauses = new CommitPauses(shard, coordinators);
     }
@@ -116,24 +109,8 @@ public final class TransactionCoordinators implements Component {
         withFreshId(partition, needsId, id -> callCoordinator(partition, reply, question, id));
     }
 
-    /// Commits or aborts a transaction. A commit waits for its [OffsetFlushes], and for the end of any [CommitPauses].
+    /// Commits or aborts a transaction. A commit waits for the end of any [CommitPauses].
     public void end(int partition, EndTxnRequest request, int version, Reply<EndTxnResponse> reply) {
-        var hosted = coordinators.at(partition);
-        String id = request.transactionalId();
-        TransactionLogValue ongoing = hosted != null && hosted.isActive() ? hosted.machine().ongoing(id) : null;
-        if (!request.committed() || ongoing == null || !flushed.dependOn(ongoing)) {
-            decideEnd(partition, request, version, reply);
-            return;
-        }
-        offsets.flush(ongoing, Requester.on(shard.loop(), hosted), areFlushed -> {
-            // A retry may have overtaken this request, which must not end the producer's next transaction.
-            boolean isSame = !hosted.isEnded() && hosted.machine().ongoing(id) == ongoing;
-            if (areFlushed && isSame) decideEnd(partition, request, version, reply);
-            else reply.refused(Refusal.TIMED_OUT);
-        });
-    }
-
-    private void decideEnd(int partition, EndTxnRequest request, int version, Reply<EndTxnResponse> reply) {
         withFreshId(partition, it -> it.needsNextProducerId(request.transactionalId()), id -> {
             Runnable decide =
                     () -> callCoordinator(partition, reply, (it, freshId) -> it.end(request, version, freshId), id);
@@ -159,9 +136,8 @@ public final class TransactionCoordinators implements Component {
             int partition, AddPartitionsToTxnRequest.Transaction asked, boolean byLeader,
             Reply<AddPartitionsToTxnResponse.Transaction> reply) {
         AddPartitionsToTxnResponse.Transaction refused = refusalOfUnknown(asked);
-        var judged = asked.withNeedsFlush(flushed.dependOn(asked));
         if (refused != null) reply.answer(refused);
-        else ask(partition, reply, (coordinator, _) -> coordinator.addPartitions(judged, byLeader));
+        else ask(partition, reply, (coordinator, _) -> coordinator.addPartitions(asked, byLeader));
     }
 
     /// @return null if all partitions exist, as far as this shard knows
@@ -176,12 +152,7 @@ public final class TransactionCoordinators implements Component {
         });
     }
 
-    private record Format(Shard shard, FlushedTopics flushed) implements RecordFormat<TransactionRecord> {
-        @Override
-        public boolean needsFlush(TransactionRecord record) {
-            return record.value() != null && flushed.dependOn(record.value());
-        }
-
+    private record Format(Shard shard) implements RecordFormat<TransactionRecord> {
         @Override
         public TransactionRecord read(ByteBuffer key, ByteBuffer value) {
             return TransactionRecords.read(key, value);

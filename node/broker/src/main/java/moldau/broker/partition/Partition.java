@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Task;
-import moldau.broker.config.InternalTopics;
 import moldau.broker.config.TopicTuning;
 import moldau.log.Appended;
 import moldau.log.Log;
@@ -43,7 +42,6 @@ public final class Partition implements LedPartition {
     private LogDir directory;
     private Log log;
     private final Syncing syncing;
-    private final FlushDemands flushDemands;
     private final Copy replica = new PartitionCopy(this);
     private Rules rules;
     /// Null until the settings are known.
@@ -85,7 +83,6 @@ public final class Partition implements LedPartition {
         this.shard = shard;
         this.rules = rules;
         this.syncing = new Syncing(this, shard);
-        this.flushDemands = new FlushDemands(log, InternalTopics.has(name.topic()));
     }
 
     public TopicPartition name() {
@@ -406,10 +403,7 @@ public final class Partition implements LedPartition {
     private Appended appendOwn(ByteBuffer batches, Origin origin) {
         assert leading != null : name;
         Appended outcome = log.appendAsLeader(batches, leading.epoch(), origin, shard.wallMs());
-        if (outcome instanceof Appended.At) {
-            flushDemands.appended(batches);
-            gather();
-        }
+        if (outcome instanceof Appended.At) gather();
         return outcome;
     }
 
@@ -426,7 +420,6 @@ public final class Partition implements LedPartition {
         assert following != null : name;
         shard.traffic().copiedIn(batches.remaining(), isBeingAdded);
         gather(); // even of a refused piece some batches may have been taken
-        flushDemands.appended(batches);
         return log.appendAsFollower(batches, following.epoch(), shard.wallMs());
     }
 
@@ -470,8 +463,6 @@ public final class Partition implements LedPartition {
         boolean written = log.write();
         if (log.endOffset() > before) recentWrites.wrote(before, shard.clock().nowMs());
         if (isGone()) return written;
-        flushDemands.limitTo(log.endOffset());
-        if (leading != null) leading.demandFlush(flushDemands.end());
         if (move != null) move.written();
         shard.witness().saw("appended", this, log.endOffset(), epoch);
         if (leading != null && leading.appended(log.endOffset())) moved();
@@ -486,7 +477,6 @@ public final class Partition implements LedPartition {
     public Removal truncateTo(long offset) {
         changed();
         Removal removal = log.truncateTo(offset, shard.wallMs());
-        flushDemands.limitTo(log.endOffset());
         if (move != null) move.truncatedTo(offset);
         return removal;
     }
@@ -497,7 +487,6 @@ public final class Partition implements LedPartition {
     public Removal truncateFully(long offset) {
         changed();
         Removal removal = log.truncateFully(offset, shard.wallMs());
-        flushDemands.limitTo(0);
         if (move != null) move.truncatedFully();
         return removal;
     }
@@ -615,13 +604,9 @@ public final class Partition implements LedPartition {
         return log.recoveryPoint() >= log.endOffset() && !log.epochNote().awaitsFlush();
     }
 
-    /// Whether the replica counts for a commit only after a flush, as the topic's setting or its batches demand.
+    /// Whether the replica counts for a commit only after a flush.
     public boolean owesFlush() {
-        return syncing.flushesEveryWrite() ? !isFlushed() : flushDemands.areOpen(log);
-    }
-
-    public FlushDemands flushDemands() {
-        return flushDemands;
+        return syncing.flushesEveryWrite() && !isFlushed();
     }
 
     /// The first offset a reader may not see.

@@ -7,8 +7,8 @@ import moldau.base.Task;
 import moldau.log.LogSettings;
 
 /// Group commit of one partition: at most one fsync is under way; all that is appended meanwhile is
-/// served by the next one. Under `moldau.durability=replicated` it syncs only as `flush.messages`,
-/// `flush.ms` and the [FlushDemands] ask.
+/// served by the next one. Under `moldau.durability=replicated` it syncs only as `flush.messages`
+/// and `flush.ms` ask.
 public final class Syncing {
     private final Partition partition;
     private final Shard shard;
@@ -41,7 +41,7 @@ public final class Syncing {
 
     /// Whether commits wait for the next flush.
     boolean isAwaited() {
-        return flushesEveryWrite() || partition.owesFlush();
+        return flushesEveryWrite();
     }
 
     /// Whether the topic has `moldau.durability=fsync`.

@@ -457,7 +457,7 @@ public final class AssignedPartitions {
         }
         long countedEnd = log.epochNote().awaitsFlush() ? log.highWatermark() : log.endOffset();
         var start = new Leading.Start(now.leaderEpoch(), log.endOffset(), Math.min(log.recoveryPoint(), countedEnd),
-                log.highWatermark(), partition.flushDemands().end());
+                log.highWatermark());
         partition.lead(new Leading(start, replicas, of.durability(), nowMs));
         listener.leads(partition);
         endSourceProducers(partition, image);

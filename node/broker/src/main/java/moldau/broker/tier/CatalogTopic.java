@@ -169,7 +169,7 @@ final class CatalogTopic {
             shard.loop().insist(() -> done.accept(false));
             return;
         }
-        var write = new BatchWrite(NAME, topic.id(), index, batch(records, isFlushed(of)));
+        var write = new BatchWrite(NAME, topic.id(), index, batch(records));
         brokers.ask(topic.partition(index).leader(), write.request(WRITE_MS),
                 guard.callback(response -> {
                     ProduceResponse.Partition row = BatchWrite.result(response);
@@ -184,12 +184,7 @@ final class CatalogTopic {
                 }));
     }
 
-    /// Once an upload is recorded, the local segment may be deleted. So `fsync` has to cover that record too.
-    private boolean isFlushed(TieredId of) {
-        return shard.held(of.topicId(), of.partition()) instanceof Partition it && it.syncing().flushesEveryWrite();
-    }
-
-    private ByteBuffer batch(List<RemoteRecord> records, boolean demandsFlush) {
+    private ByteBuffer batch(List<RemoteRecord> records) {
         try (var builder = new BatchBuilder()) {
             builder.begin();
             for (RemoteRecord each : records) {
@@ -197,7 +192,7 @@ final class CatalogTopic {
                 each.writeFramed(out, 0);
                 builder.append(shard.wallMs(), null, out.toBytes());
             }
-            ByteBuffer built = builder.build(Head.DEFAULT.withDemandsFlush(demandsFlush));
+            ByteBuffer built = builder.build(Head.DEFAULT);
             return ByteBuffer.allocate(built.remaining()).put(built).flip();
         }
     }

@@ -11,7 +11,6 @@ import java.util.function.BooleanSupplier;
 import moldau.base.sim.Weather;
 import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.CoordinatorTopics;
-import moldau.broker.coordinator.FlushedTopics;
 import moldau.broker.coordinator.MissedMarkers;
 import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.partition.Shard;
@@ -43,7 +42,7 @@ class LateMarkerTest {
     private final List<WriteTxnMarkersRequest> sent = new ArrayList<>();
     private final TransactionCoordinators coordinators = new TransactionCoordinators(shard, TransactionLimits.DEFAULT,
             null, (_, markers, _, _) -> sent.add(markers), new MissedMarkers(TwoLoops.SELF, shard, null, () -> 1),
-            new FlushedTopics(shard, TwoLoops.TUNING), (_, why) -> fail(why));
+            (_, why) -> fail(why));
 
     @Test
     void aTopicThatHasTakenTheNameRefusesIt() {

@@ -13,7 +13,6 @@ import moldau.base.sim.Weather;
 import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
-import moldau.broker.coordinator.FlushedTopics;
 import moldau.broker.coordinator.MissedMarkers;
 import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.partition.Partition;
@@ -56,8 +55,7 @@ class MissedDeletionTest {
     private final Partition partition = ofLeader.partition(TOPIC, index);
     private final TransactionCoordinators coordinators = new TransactionCoordinators(ofCoordinator,
             TransactionLimits.DEFAULT, null, (_, _, _, _) -> { },
-            new MissedMarkers(SELF, ofCoordinator, null, () -> 1),
-            new FlushedTopics(ofCoordinator, TwoLoops.TUNING), (_, why) -> fail(why));
+            new MissedMarkers(SELF, ofCoordinator, null, () -> 1), (_, why) -> fail(why));
     private final Local local = new Local(null, null, null, coordinators, null, null, null);
     private boolean isInTouch = true;
     private boolean isVerifying = true;

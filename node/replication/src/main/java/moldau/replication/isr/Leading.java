@@ -41,18 +41,12 @@ public final class Leading {
 
     private long endOffset;
     private long syncedEnd;
-    private long demandedEnd;
     private long highWatermark;
 
     /// @param endOffset of the local log when the epoch begins
     /// @param syncedEnd how much of it is on the platter
     /// @param highWatermark as known from before: what a checkpoint or an earlier leader said
-    /// @param demandedEnd see [#demandFlush]
-    public record Start(int epoch, long endOffset, long syncedEnd, long highWatermark, long demandedEnd) {
-        public Start(int epoch, long endOffset, long syncedEnd, long highWatermark) {
-            this(epoch, endOffset, syncedEnd, highWatermark, 0);
-        }
-
+    public record Start(int epoch, long endOffset, long syncedEnd, long highWatermark) {
         public Start {
             assert syncedEnd <= endOffset : syncedEnd + " > " + endOffset;
             assert highWatermark <= endOffset : highWatermark + " > " + endOffset;
@@ -70,7 +64,6 @@ public final class Leading {
         startOffset = start.endOffset();
         endOffset = start.endOffset();
         syncedEnd = start.syncedEnd();
-        demandedEnd = start.demandedEnd();
         highWatermark = start.highWatermark();
         this.durability = durability;
         take(replicas, nowMs);
@@ -161,17 +154,11 @@ public final class Leading {
         return !awaitsFlush() && advance();
     }
 
-    /// The local log before `demandedEnd` counts only when it is on the platter, whatever the topic's setting. Called
-    /// before that part is [#appended].
-    public void demandFlush(long demandedEnd) {
-        this.demandedEnd = demandedEnd;
-    }
-
     private boolean awaitsFlush() {
-        return durability == Durability.FSYNC || syncedEnd < demandedEnd;
+        return durability == Durability.FSYNC;
     }
 
-    /// How much of the local log is stored as the topic and its batches demand.
+    /// How much of the local log is stored as the topic demands.
     private long storedEnd() {
         return awaitsFlush() ? syncedEnd : endOffset;
     }
@@ -181,9 +168,8 @@ public final class Leading {
     /// @return whether the high watermark moved
     public boolean synced(long syncedEnd) {
         assert syncedEnd <= endOffset : syncedEnd + " > " + endOffset;
-        boolean wasAwaited = awaitsFlush();
         this.syncedEnd = Math.max(this.syncedEnd, syncedEnd);
-        return wasAwaited && advance();
+        return awaitsFlush() && advance();
     }
 
     /// The topic's setting is this now. What was committed stays so.

@@ -24,15 +24,13 @@ final class AddPartitionsHandler {
         TransactionLogValue value = ids.get(asked.transactionalId());
         short wrong = check(asked, value);
         if (wrong != Errors.NONE) return Decision.answer(answer(asked, wrong));
+        if (asked.verifyOnly()) return Decision.answer(verify(asked, value));
         List<TopicPartitions> wanted = asked.topics().stream()
                 .map(each -> new TopicPartitions(each.name(), each.partitions())).toList();
         boolean ongoing = TransactionalIds.state(value) == TransactionState.ONGOING;
-        boolean hasAll = ongoing && Participants.hasAll(value.transactionPartitions(), wanted);
-        if (asked.verifyOnly() && !hasAll) return Decision.answer(verify(asked, value));
-        TransactionLogValue counted = FlushedTransactions.counted(value, !ongoing, asked.needsFlush());
-        var answer = answer(asked, Errors.NONE).withNeedsFlush(FlushedTransactions.include(counted));
-        if (hasAll && counted.flushedTransactions() == value.flushedTransactions()) return Decision.answer(answer);
-        TransactionLogValue joined = hasAll ? counted : counted
+        var answer = answer(asked, Errors.NONE);
+        if (ongoing && Participants.hasAll(value.transactionPartitions(), wanted)) return Decision.answer(answer);
+        TransactionLogValue joined = value
                 .withTransactionStatus(TransactionState.ONGOING.id())
                 .withTransactionPartitions(Participants.and(ongoing ? value.transactionPartitions() : null, wanted))
                 .withTransactionStartTimestampMs(ongoing ? value.transactionStartTimestampMs() : wallMs)

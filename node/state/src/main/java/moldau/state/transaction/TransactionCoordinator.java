@@ -89,12 +89,6 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
         return endTxn.end(request, version, freshId, wallMs);
     }
 
-    /// Returns the id's transaction if it is ongoing, and otherwise null. Any change makes another object.
-    public TransactionLogValue ongoing(String transactionalId) {
-        TransactionLogValue value = ids.get(transactionalId);
-        return value != null && TransactionalIds.state(value) == TransactionState.ONGOING ? value : null;
-    }
-
     /// The transactions that are decided and not complete, oldest first.
     public Collection<Prepared> prepared() {
         return ids.prepared();

@@ -44,12 +44,11 @@ public final class TransactionRecords {
 
     /// Writes the value of a record that is no tombstone.
     ///
-    /// @param level of `transaction.version`: brokers that read along may know no newer format. The caller counts
-    ///     [FlushedTransactions] only where all of them can read it
+    /// @param level of `transaction.version`: brokers that read along may know no newer format
     public static void writeValue(TransactionRecord record, WireWriter out, int level) {
         assert record.value() != null : record;
         TransactionLogValue value = record.value();
-        short version = level >= FLEXIBLE || FlushedTransactions.include(value) ? FLEXIBLE : 0;
+        short version = level >= FLEXIBLE ? FLEXIBLE : 0;
         out.int16(version);
         if (level < FLEXIBLE) {
             value = value.withPreviousProducerId(-1).withNextProducerId(-1).withClientTransactionVersion((short) 0)

@@ -19,8 +19,6 @@ final class Platter {
     private static final int LENGTH_AT = 8;
     private static final int EPOCH_AT = 12;
     private static final int CRC_AT = 17;
-    private static final int ATTRIBUTES_AT = 21;
-    private static final int DEMANDS_FLUSH = 0x4000;
     private static final int LAST_DELTA_AT = 23;
     private static final int BEFORE_LENGTH = 12;
 
@@ -55,11 +53,6 @@ final class Platter {
     /// CRC and epoch of the batch that holds `offset`; [#NOTHING], [#BEFORE] or [#GAP].
     long batch(long offset) {
         return machine.look(() -> find(offset));
-    }
-
-    /// Whether the batch that holds `offset` is there, and demands a flush.
-    boolean demandsFlush(long offset) {
-        return batch(offset) > NOTHING && (head.getShort(ATTRIBUTES_AT) & DEMANDS_FLUSH) != 0;
     }
 
     /// Whether two results of [#batch] are both batches, and of the same leader epoch.

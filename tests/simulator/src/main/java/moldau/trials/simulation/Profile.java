@@ -132,7 +132,7 @@ public record Profile(
     /// How data is kept.
     ///
     /// @param fsync whether a record counts when it is on the platter, not in the page cache
-    /// @param isByTopic whether each topic sets `fsync` for itself, so that the nodes and their internal topics lack it
+    /// @param isByTopic whether each topic sets `fsync` for itself, and the nodes have `replicated`
     public record Storage(
             int topics, int partitions, int replicas, int inSyncMin, boolean fsync,
             int segmentBytes, int segmentMs, boolean isByTopic) {

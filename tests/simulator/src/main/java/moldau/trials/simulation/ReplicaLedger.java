@@ -8,6 +8,7 @@ import java.util.Map;
 import moldau.base.Witness;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
+import moldau.broker.config.InternalTopics;
 import moldau.broker.partition.Partition;
 import moldau.client.TopicPartition;
 import moldau.state.cluster.ClusterImage;
@@ -31,8 +32,6 @@ final class ReplicaLedger implements Witness {
     private final Map<Known, Partition> known = new HashMap<>();
     /// The highest any leader came to.
     private final Map<LogId, Long> ends = new HashMap<>();
-    /// For the logs that are [#isFlushedOnDemand]: the end of the last committed batch that has demanded a flush.
-    private final Map<LogId, Long> flushedEnds = new HashMap<>();
     private final Map<Led, SimWorld> leaders = new HashMap<>();
     private int moves;
 
@@ -131,12 +130,7 @@ final class ReplicaLedger implements Witness {
         if (excuses.covers(leader, log)) return;
         long batch = platter(leader, log, name, false).batch(offset);
         if (batch == Platter.GAP && excuses.coversGap(leader)) return;
-        boolean isDemanded = isFlushedOnDemand(name) && platter(leader, log, name, false).demandsFlush(offset);
-        if (isDemanded) {
-            flushedEnds.merge(log, offset + 1, Math::max);
-            stage.reached().saw("a batch of " + name.topic() + " demanded a flush");
-        }
-        boolean fsync = isDemanded || stage.profile().storage().fsync() && !isFlushedOnDemand(name);
+        boolean fsync = isFlushed(name);
         for (int id : newest.complete().toArray()) {
             if (excuses.covers(id, log)) continue;
             long found = id == leader && !fsync ? batch : platter(id, log, name, fsync).batch(offset);
@@ -152,10 +146,9 @@ final class ReplicaLedger implements Witness {
                 + newest.isr() + " in sync");
     }
 
-    /// Whether a power failure may take what is committed in the log, except what topics with `fsync` depend on. That
-    /// all of this demands a flush is checked by the ledgers of groups, transactions and queues (I125).
-    private boolean isFlushedOnDemand(TopicPartition name) {
-        return stage.profile().storage().isByTopic() && name.topic().startsWith("__");
+    /// Whether a commit promises the platter, as it always does in an internal topic.
+    private boolean isFlushed(TopicPartition name) {
+        return stage.profile().storage().fsync() || InternalTopics.has(name.topic());
     }
 
     /// Whether a broker has the last committed batch of a partition, and no other replica has.
@@ -171,9 +164,9 @@ final class ReplicaLedger implements Witness {
 
     /// The metadata says who is in sync: all of them have what any leader committed (I14).
     void inSync(LogId log, TopicPartition name, PartitionImage partition) {
-        long end = (isFlushedOnDemand(name) ? flushedEnds : ends).getOrDefault(log, 0L);
+        long end = ends.getOrDefault(log, 0L);
         if (end == 0 || UncleanElections.isOwn(name)) return;
-        boolean fsync = stage.profile().storage().fsync();
+        boolean fsync = isFlushed(name);
         for (int i = 0; i < partition.isr().size(); i++) {
             int id = partition.isr().get(i);
             if (excuses.covers(id, log)) continue;

@@ -1,11 +1,9 @@
 package moldau.trials.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
@@ -34,8 +32,11 @@ import moldau.wire.message.TxnOffsetCommitResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// A topic's `fsync` covers its transactions and offsets on nodes that do not flush, and delays no other work (I125).
+/// The internal topics are flushed also on nodes with `replicated`, so a topic's `fsync` covers its transactions and
+/// offsets (I17).
 class FlushedTopicTest extends ReplicasFixture {
     private static final String PLAIN = "clicks";
     private static final String OFFSETS = CoordinatorTopics.OFFSETS;
@@ -48,7 +49,8 @@ class FlushedTopicTest extends ReplicasFixture {
 
     @BeforeEach
     void start() {
-        settings.putAll(Map.of("min.insync.replicas", "2", "transaction.partition.verification.enable", "true"));
+        settings.putAll(Map.of("min.insync.replicas", "2", "transaction.partition.verification.enable", "true",
+                "moldau.durability", "replicated"));
         create("moldau.durability=fsync");
         createLedBy(PLAIN, 1, 2, 3);
         createLedBy(OFFSETS, 2, 3, 1);
@@ -56,34 +58,18 @@ class FlushedTopicTest extends ReplicasFixture {
         initProducer();
     }
 
-    @Test
-    void anOffsetOfSuchATopicSurvivesAPowerFailureOfAllBrokers() {
-        commit(TOPIC, 7);
+    @ParameterizedTest
+    @ValueSource(strings = {TOPIC, PLAIN})
+    void anOffsetSurvivesAPowerFailureOfAllBrokers(String topic) {
+        commit(topic, 7);
 
         assertTrue(isFlushed(OFFSETS));
         cutPower();
-        assertEquals(7, committed(TOPIC));
+        assertEquals(7, committed(topic));
     }
 
     @Test
-    void workOnOtherTopicsFlushesNothing() {
-        var flushed = new ArrayList<Path>();
-        for (int id = 1; id <= 3; id++) {
-            disk(id).ills().failsSync(path -> path.text().matches("__(consumer|trans).*") && !flushed.add(path));
-        }
-
-        commit(PLAIN, 7);
-        add(PLAIN);
-        commitInTransaction(PLAIN, 8);
-        end();
-        initProducer();
-
-        assertEquals(8, committed(PLAIN));
-        assertEquals(List.of(), flushed);
-    }
-
-    @Test
-    void theFirstSnapshotOfAnyQueueIsFlushed() {
+    void theStateOfAQueueIsFlushed() {
         createLedBy(SHARE_STATE, 1, 2, 3);
         var topic = new InitializeShareGroupStateRequest.Topic(
                 topicId(PLAIN), List.of(InitializeShareGroupStateRequest.Partition.DEFAULT));
@@ -95,7 +81,7 @@ class FlushedTopicTest extends ReplicasFixture {
     }
 
     @Test
-    void eachStepOfItsTransactionIsFlushedWithTheOffsetsOfOtherTopics() {
+    void eachStepOfATransactionIsFlushed() {
         add(TOPIC);
         assertTrue(isFlushed(TRANSACTIONS));
         commitInTransaction(PLAIN, 7);
@@ -111,44 +97,14 @@ class FlushedTopicTest extends ReplicasFixture {
     }
 
     @Test
-    void offsetsThatCameBeforeTheTopicAreFlushedBeforeTheCommitIsDecided() {
+    void offsetsThatComeBeforeTheFirstRecordAreFlushed() {
         commitInTransaction(PLAIN, 7);
-        assertFalse(isFlushed(OFFSETS));
-        add(TOPIC);
-        long before = size(3, TRANSACTIONS);
-
-        post(3, endRequest());
-        await(() -> size(3, TRANSACTIONS) > before);
-
         assertTrue(isFlushed(OFFSETS));
-        universe.run(SECOND);
+        add(TOPIC);
+        end();
+
         cutPower();
         assertEquals(7, committed(PLAIN));
-    }
-
-    @Test
-    void aTransactionWithNothingButItsOffsetsIsFlushed() {
-        commitInTransaction(PLAIN, 3);
-        commitInTransaction(TOPIC, 7);
-        end();
-
-        cutPower();
-        assertEquals(7, committed(TOPIC));
-    }
-
-    @Test
-    void aNewCoordinatorFlushesTheProducersNextTransactionAndNoLaterOne() {
-        add(TOPIC);
-        end();
-        stop(3);
-
-        initProducer();
-        assertTrue(isFlushed(TRANSACTIONS, 1, 2));
-        commitInTransaction(PLAIN, 7);
-        assertTrue(isFlushed(OFFSETS, 1, 2));
-        end();
-        commitInTransaction(PLAIN, 8);
-        assertFalse(isFlushed(OFFSETS, 1, 2));
     }
 
     @Test
@@ -170,7 +126,6 @@ class FlushedTopicTest extends ReplicasFixture {
             Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Shape.everything(seed)).flushedByTopic()));
 
             assertTrue(report.held(), () -> "./moldau simulate run " + seed + " --shape flushed\n" + report);
-            assertTrue(report.reached().containsKey("a batch of " + CoordinatorTopics.SHARES + " demanded a flush"));
         }
     }
 
@@ -187,12 +142,8 @@ class FlushedTopicTest extends ReplicasFixture {
     }
 
     private boolean isFlushed(String topic) {
-        return isFlushed(topic, 1, 2, 3);
-    }
-
-    private boolean isFlushed(String topic, int... brokers) {
         int size = (int) size(partition(topic).leader(), topic);
-        return IntStream.of(brokers)
+        return IntStream.of(1, 2, 3)
                 .allMatch(id -> disk(id).readPlatter(segment(topic), 0, ByteBuffer.allocate(size)) == size);
     }
 
@@ -222,11 +173,8 @@ class FlushedTopicTest extends ReplicasFixture {
     }
 
     private void end() {
-        epoch = insist(TRANSACTIONS, endRequest(), EndTxnResponse::errorCode).producerEpoch();
-    }
-
-    private Request endRequest() {
-        return new EndTxnRequest(ID, producerId, epoch, true);
+        var commit = new EndTxnRequest(ID, producerId, epoch, true);
+        epoch = insist(TRANSACTIONS, commit, EndTxnResponse::errorCode).producerEpoch();
     }
 
     private void commit(String topic, long offset) {
