@@ -68,6 +68,13 @@ sections:
         since: 0.7.0
         purpose: The broker lets its followers catch up before a planned change of leader.
         apache: Its leaders are replaced at once.
+      - names: [moldau.internal.flush 1]
+        code: [moldau.internal.flush, moldau.internal.flush 1]
+        since: 2.0.0
+        purpose: >-
+          The broker always flushes the internal topics. Beside a Moldau broker that lacks this feature, they get the
+          setting `moldau.durability=fsync`.
+        apache: It flushes them only as its own settings ask.
 
   - title: Reserved broker ids
     text: |
@@ -345,12 +352,6 @@ sections:
         since: 0.8.0
         purpose: The epoch of a producer that may have missed its new one, and may ask for it again.
         apache: If it has just become the coordinator, it fences that producer.
-      - names: [TransactionLog value flushedTransactions 10001]
-        since: 1.0.0
-        purpose: >-
-          How many transactions of the id, this one included, are
-          [flushed for a topic with `fsync`](../operate/durability.md#transactions-offsets-and-queues).
-        apache: It flushes none.
 
   - title: Tagged fields in requests and responses
     text: |
@@ -380,12 +381,6 @@ sections:
         since: 0.5.0
         purpose: A leader tells the transaction coordinator which topic and epoch it means.
         apache: It goes by the topic's name.
-      - names:
-          - AddPartitionsToTxn request transactions.needsFlush 10000
-          - AddPartitionsToTxn response resultsByTransaction.needsFlush 10000
-        since: 1.0.0
-        purpose: The coordinators of a group and of a transaction tell each other that it touches a topic with `fsync`.
-        apache: It flushes neither the transaction nor its offsets.
       - names:
           - AlterShareGroupOffsets request partitions.state 10000
           - AlterShareGroupOffsets request partitions.stateEnd 10001
@@ -595,13 +590,6 @@ sections:
         since: 0.6.0
         purpose: A backup borrows the request to pause commits for a moment.
         apache: It does not pause, so a backup can have a part of a transaction.
-      - names:
-          - WriteTxnMarkers request markers.needsFlush 10000
-          - WriteTxnMarkers request flush 10002
-          - WriteTxnMarkers response flushErrorCode 10002
-        since: 1.0.0
-        purpose: A transaction coordinator has offsets flushed before it decides a commit, and their marker afterwards.
-        apache: It flushes nothing, and the commit goes on.
 
   - title: Values with a special meaning
     scanned: false
@@ -612,14 +600,6 @@ sections:
         since: 0.3.0
         purpose: The batch is appended only if the log ends at that offset minus one.
         apache: It rejects the batch.
-      - names: [Bit 14 of the attributes of a batch in an internal topic]
-        since: 1.0.0
-        purpose: A topic with `fsync` depends on the batch, so a replica flushes it before it counts as stored.
-        apache: It ignores the bit.
-      - names: [The tombstone of an offset with an empty group and topic]
-        since: 1.0.0
-        purpose: It carries that bit, to have the offsets before it flushed.
-        apache: It deletes no offset.
       - names: [UpdateRaftVoter with the id of the leader]
         since: 0.8.0
         purpose: >-
@@ -690,6 +670,29 @@ sections:
         since: 0.7.0
         purpose: A store that restores large values compresses its tables, which Kafka Streams does not by default.
         apache: Its RocksDB reads them, and writes new tables without compression.
+
+  - title: Retired extensions
+    scanned: false
+    text: |
+      Only 1.0.0 writes these, to have a part of the internal topics flushed. Later releases always flush those topics, and skip these as
+      Apache Kafka does. The numbers get no other meaning.
+    entries:
+      - names: [Bit 14 of the attributes of a batch in an internal topic, The tombstone of an offset with an empty group and topic]
+        since: 1.0.0
+        purpose: A replica flushes the batch, and all before it, before it counts as stored.
+        apache: It ignores the bit, and deletes no offset.
+      - names:
+          - TransactionLog value flushedTransactions 10001
+          - AddPartitionsToTxn request transactions.needsFlush 10000
+          - AddPartitionsToTxn response resultsByTransaction.needsFlush 10000
+          - WriteTxnMarkers request markers.needsFlush 10000
+        since: 1.0.0
+        purpose: The transaction touches a topic with `fsync`, or follows one that did.
+        apache: It skips them.
+      - names: [WriteTxnMarkers request flush 10002, WriteTxnMarkers response flushErrorCode 10002]
+        since: 1.0.0
+        purpose: A transaction coordinator has offsets flushed before it decides a commit.
+        apache: It responds without an error, and the commit goes on.
 
   - title: Files of the image
     scanned: false

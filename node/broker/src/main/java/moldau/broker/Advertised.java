@@ -81,7 +81,7 @@ final class Advertised {
         var features = new ArrayList<BrokerRegistrationRequest.Feature>();
         supported(node).each((name, range) ->
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
-        var capabilities = EnumSet.of(Capability.LOG_REPORTS, Capability.HANDOVER);
+        var capabilities = EnumSet.of(Capability.LOG_REPORTS, Capability.HANDOVER, Capability.INTERNAL_FLUSH);
         if (FastFailover.shortensSessions(node.settings())) capabilities.add(Capability.FAST_FAILOVER);
         capabilities.stream()
                 .map(each -> new BrokerRegistrationRequest.Feature(each.feature(), (short) 0, each.level()))

@@ -2,6 +2,7 @@ package moldau.broker;
 
 import java.util.List;
 import moldau.broker.controller.ClusterFeed;
+import moldau.broker.controller.InternalFlushUpgrade;
 import moldau.broker.controller.Membership;
 import moldau.broker.storage.DataDirectories;
 import moldau.state.cluster.BrokerImage;
@@ -10,7 +11,8 @@ import moldau.state.cluster.Features;
 import moldau.wire.Uuid;
 
 /// What a broker's membership goes by, from the metadata that the broker has applied.
-record MemberView(int nodeId, ClusterFeed feed, DataDirectories dirs) implements Membership.Known {
+record MemberView(int nodeId, ClusterFeed feed, DataDirectories dirs, InternalFlushUpgrade upgrade)
+        implements Membership.Known {
 
     @Override
     public long metadataOffset() {
@@ -29,5 +31,10 @@ record MemberView(int nodeId, ClusterFeed feed, DataDirectories dirs) implements
         BrokerImage self = image.broker(nodeId);
         return image.metadataVersion() >= Features.METADATA_3_7_IV2 && self != null
                 && self.directories().isEmpty();
+    }
+
+    @Override
+    public boolean mayLead() {
+        return upgrade.ensure(feed.publishedImage());
     }
 }

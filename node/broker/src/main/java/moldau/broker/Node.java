@@ -40,6 +40,7 @@ import moldau.broker.connection.Asker;
 import moldau.broker.connection.BoundListener;
 import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.ControllerChannel;
+import moldau.broker.controller.InternalFlushUpgrade;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.controller.Vettings;
@@ -111,6 +112,8 @@ public final class Node {
     /// What goes with the role broker; null without it.
     private final BrokerSide broker;
     private volatile Membership membership;
+    /// Null without the role broker.
+    private final InternalFlushUpgrade upgrade;
     private volatile boolean isRetiring;
     private final ListenerChanges listenerChanges;
 
@@ -155,6 +158,8 @@ public final class Node {
                 ? BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE
                 : BrokerSettings.UNSTABLE_API_VERSIONS_ENABLE), process);
         this.broker = settings.isBroker() ? newBroker(features, front) : null;
+        this.upgrade = broker == null ? null
+                : new InternalFlushUpgrade(elsewhere.controller(), metadataLog::leaderId, loop, world.clock());
         this.listenerChanges = broker == null ? null
                 : new ListenerChanges(world, settings, addresses, guards, listeners, broker, this::movedTo);
         this.feed = broker == null ? ClusterFeed.ofController(loop)
@@ -415,7 +420,7 @@ public final class Node {
                 new Membership.Pace(all.get(QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS),
                         all.get(QuorumSettings.BROKER_SESSION_TIMEOUT_MS),
                         all.get(QuorumSettings.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS)),
-                new MemberView(settings.nodeId(), feed, broker.dirs()));
+                new MemberView(settings.nodeId(), feed, broker.dirs(), upgrade));
     }
 
     /// Where the system chooses the port it must be known before we register; such a listener closes
@@ -446,7 +451,9 @@ public final class Node {
         quotas.image(image);
         moved.image(image);
         plugins.image(image);
-        if (listenerChanges != null && ready.state() == Future.State.SUCCESS) listenerChanges.look(image);
+        if (broker == null || ready.state() != Future.State.SUCCESS) return;
+        listenerChanges.look(image);
+        upgrade.ensure(image);
     }
 
     /// Others are told where this broker listens, but not of what could not be opened.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
+import moldau.broker.config.InternalTopics;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
@@ -40,6 +41,8 @@ final class ConfigScreens {
     }
 
     private static boolean mayAlter(Access access, byte type, String name, Stream<String> settings) {
+        // A broker has them flushed for older brokers: see InternalFlushUpgrade.
+        if (type == ConfigResource.TOPIC && InternalTopics.has(name) && access.isBrokerAtController()) return true;
         return may(access, AclOperation.ALTER_CONFIGS, type, name)
                 && (type != ConfigResource.TOPIC || mayName(access, settings));
     }

@@ -77,6 +77,9 @@ public final class Membership {
         /// Whether our registration lacks the directories, which the cluster knows of by now: it was upgraded
         /// since (KIP-858).
         boolean lacksDirectories();
+
+        /// Whether the cluster has the settings without which this broker must not lead: see [InternalFlushUpgrade].
+        boolean mayLead();
     }
 
     private enum State { REGISTERING, FENCED, ACTIVE, LEAVING, GONE }
@@ -225,7 +228,8 @@ public final class Membership {
         timer = null;
         asking = true;
         // A controller that unfences a broker elects it also in the directories that the same heartbeat calls failed.
-        boolean staysFenced = state == State.FENCED && !toldOffline.containsAll(offlineDirectories);
+        boolean staysFenced = state == State.FENCED
+                && (!toldOffline.containsAll(offlineDirectories) || !known.mayLead());
         var question = BrokerHeartbeatRequest.DEFAULT
                 .withBrokerId(registration.brokerId())
                 .withBrokerEpoch(epoch)

@@ -34,6 +34,7 @@ class MembershipTest {
     private boolean lacksDirectories;
     private boolean isActive;
     private boolean isDeaf;
+    private boolean mayLead = true;
 
     private Membership membership = withPace(new Membership.Pace(100, 9_000, 1000));
 
@@ -65,6 +66,11 @@ class MembershipTest {
         @Override
         public long metadataOffset() {
             return 1;
+        }
+
+        @Override
+        public boolean mayLead() {
+            return mayLead;
         }
 
         @Override

@@ -13,6 +13,8 @@ public enum Capability {
     LOG_REPORTS("moldau.log.comparison", 1),
     /// The leader drains partitions before a planned change of leader. Others are replaced at once.
     HANDOVER("moldau.handover", 1),
+    /// The broker flushes the internal topics, whatever their settings say.
+    INTERNAL_FLUSH("moldau.internal.flush", 1),
     /// The broker watches its peers, asks for [LeaderPins], and may be taken out before its session ends.
     FAST_FAILOVER("moldau.leader.pins", 1);
 
