@@ -44,6 +44,8 @@ final class TestDefaults {
                 TransactionSettings.TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS);
         put(2 << 20, BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE);
         put(0, BrokerSettings.MOLDAU_SCRUB_BYTES_PER_SECOND);
+        // A test's records need not survive a power failure, so its writes to a folder should not wait for the disk.
+        settings.put(BrokerSettings.MOLDAU_DURABILITY.key(), "replicated");
     }
 
     private void groups() {

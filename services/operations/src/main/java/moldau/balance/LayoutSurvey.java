@@ -40,6 +40,7 @@ final class LayoutSurvey {
     /// The topic settings whose guarantees only Moldau's brokers enforce, each with the value that turns it off.
     private static final Map<String, String> GUARANTEES = Map.of("moldau.schema.required", "",
             "moldau.durability", "replicated", "moldau.remote.compact", "false", TopicMirror.NAME, "");
+    private static final byte DEFAULT_SOURCE = 5;
     private static final int TIMEOUT_MS = 10_000;
 
     private final ClusterAdmin admin;
@@ -189,11 +190,12 @@ final class LayoutSurvey {
     }
 
     /// Whether a resource turns on one of the guarantees. A hidden value counts as on, because Apache Kafka hides the
-    /// value of a setting that it does not know.
+    /// value of a setting that it does not know. A default asks for nothing, or Apache Kafka's brokers would get no topic.
     ///
     /// @param guarantees settings, each with the value that turns it off
     static boolean asksFor(Map<String, String> guarantees, DescribeConfigsResponse.Resource resource) {
         return resource.configs().stream().anyMatch(each -> guarantees.get(each.name()) instanceof String nothing
+                && each.configSource() != DEFAULT_SOURCE
                 && (each.value() == null ? each.isSensitive() : !each.value().strip().equalsIgnoreCase(nothing)));
     }
 

@@ -104,7 +104,6 @@ public record NodeSettings(
             Map.entry(QuorumSettings.BROKER_SESSION_TIMEOUT_MS.key(), "1000"),
             Map.entry(QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS.key(), "200"),
             Map.entry(BrokerSettings.LOG_DIRS.key(), "moldau-data"),
-            Map.entry(BrokerSettings.MOLDAU_DURABILITY.key(), "fsync"),
             Map.entry(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE.key(), "false"),
             Map.entry(GroupCoordinatorSettings.GROUP_INITIAL_REBALANCE_DELAY_MS.key(), "0"),
             Map.entry(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR.key(), "1"),

@@ -171,10 +171,10 @@ public final class TopicSettings {
 
     /// Ours: when a batch counts as written. Hidden from listings unless set or asked for.
     public static final Setting<String> MOLDAU_DURABILITY =
-            inherited("moldau.durability", ofString("moldau.durability", "replicated")
+            inherited("moldau.durability", ofString("moldau.durability", "fsync")
                     .oneOf("replicated", "fsync").internal()
-                    .note("Whether `acks=all` waits until the in-sync replicas have a batch in memory (`replicated`) "
-                            + "or have flushed it to disk (`fsync`)."));
+                    .note("Whether `acks=all` waits until the in-sync replicas have flushed a batch to disk (`fsync`), "
+                            + "or only have it in memory (`replicated`). The brokers' internal topics always flush."));
 
     /// Ours: Apache Kafka refuses to tier a compacted topic, and so do we unless it is asked for.
     public static final Setting<Boolean> MOLDAU_REMOTE_COMPACT =

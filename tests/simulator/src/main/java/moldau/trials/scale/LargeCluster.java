@@ -79,6 +79,7 @@ final class LargeCluster {
                 "listeners", isBroker ? "PLAINTEXT://" + address(id) : "CONTROLLER://" + host(id).name() + ":9093",
                 "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "1@n1:9093,2@n2:9093,3@n3:9093",
+                "moldau.durability", "replicated",
                 "log.dirs", DATA.path()));
         return switch (read) {
             case NodeSettings.Read.Good good -> good.node();

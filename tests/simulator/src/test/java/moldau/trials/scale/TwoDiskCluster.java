@@ -56,7 +56,7 @@ final class TwoDiskCluster {
     final Universe universe = new Universe(1, Weather.CALM);
     final List<Integer> brokers;
     /// Further settings of the nodes, which count from their start.
-    final Map<String, String> settings = new TreeMap<>();
+    final Map<String, String> settings = new TreeMap<>(Map.of("moldau.durability", "replicated"));
     private final SimWorld clients = universe.host("clients").boot(1);
     private final int loops;
     private final Map<Integer, Node> nodes = new TreeMap<>();

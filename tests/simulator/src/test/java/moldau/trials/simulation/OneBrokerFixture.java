@@ -63,6 +63,7 @@ abstract class OneBrokerFixture {
                 "controller.listener.names", "CONTROLLER",
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "controller.quorum.voters", "1@controller:9093",
+                "moldau.durability", "replicated",
                 "broker.session.timeout.ms", "1000",
                 "broker.heartbeat.interval.ms", "200"));
         for (int i = 0; i < settings.length; i += 2) all.put(settings[i], settings[i + 1]);

@@ -69,6 +69,7 @@ abstract class ReplicasFixture {
 
     final Universe universe = new Universe(1, Weather.CALM);
     final Map<String, String> settings = new TreeMap<>(Map.of("log.dirs", DATA.path(),
+            "moldau.durability", "replicated",
             "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "9@node9:9093",
             "transaction.partition.verification.enable", "false", "log.cleaner.backoff.ms", "1000",
             "log.initial.task.delay.ms", "1000", "log.retention.check.interval.ms", "1000"));

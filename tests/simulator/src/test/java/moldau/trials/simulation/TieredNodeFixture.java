@@ -74,6 +74,7 @@ abstract class TieredNodeFixture {
 
     private void launch(String name, int id, Map<String, String> settings) {
         var all = new TreeMap<>(settings);
+        all.putIfAbsent("moldau.durability", "replicated");
         all.putAll(commonSettings());
         all.putAll(Map.of("node.id", "" + id, "log.dirs", DATA.path(),
                 "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "1@node:9093",

@@ -23,6 +23,7 @@ import moldau.wire.message.DescribeConfigsResponse;
 final class ExtensionSurvey {
     private static final String OWN = "moldau.";
     private static final String HTTP_LISTENERS = "moldau.http.listeners";
+    private static final String DURABILITY = "moldau.durability";
     private static final byte DEFAULT_SOURCE = 5;
     private static final int RESOURCES_PER_REQUEST = 200;
 
@@ -56,6 +57,8 @@ final class ExtensionSurvey {
     private int brokers() {
         int moldau = -1;
         var listeners = EachBroker.settings(admin, List.of(HTTP_LISTENERS)).all();
+        var durabilities =
+                admin.configs().describe(AdminConfigs.BROKER, listeners.keySet(), List.of(DURABILITY)).await();
         var settings = admin.configs().describe(AdminConfigs.BROKER, listeners.keySet(), null).await();
         for (int id : listeners.keySet()) {
             String name = Integer.toString(id);
@@ -64,11 +67,18 @@ final class ExtensionSurvey {
             if (http.isEmpty() || http.getFirst().value() == null) continue;
             moldau = id;
             if (http.getFirst().configSource() == DEFAULT_SOURCE) uses.add(new Use(Extension.HTTP, "broker", name, ""));
+            if (flushesByDefault(durabilities.get(id))) uses.add(new Use(Extension.FSYNC, "broker", name, ""));
             settings("broker", name, settings.get(id));
         }
         if (moldau >= 0) return moldau;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
                 "no broker of this cluster runs Moldau, and Apache Kafka does not show moldau.* settings");
+    }
+
+    /// A value that somebody has set is found among the broker's other settings.
+    private static boolean flushesByDefault(List<DescribeConfigsResponse.Config> durability) {
+        return durability.stream().anyMatch(each -> each.configSource() == DEFAULT_SOURCE
+                && Extension.ofSetting(each.name(), each.value()) == Extension.FSYNC);
     }
 
     private void deletedTopics(int broker) {

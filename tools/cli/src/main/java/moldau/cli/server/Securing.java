@@ -176,7 +176,6 @@ final class Securing {
         // Authenticated users need ACLs. Only the admin user, who grants them, and the nodes are super users.
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:" + USER + ";User:CN=" + NODES);
-        settings.put("moldau.durability", "fsync");
         settings.put(AuditSettings.DIR.key(), InheritedSettings.auditDir(folder));
         return settings;
     }

@@ -23,6 +23,7 @@ final class LoadedCluster implements AutoCloseable {
     private static final long PATIENCE_NANOS = 180_000_000_000L;
     private static final int PROBE_MS = 200;
     private static final Map<String, String> MOLDAU_FLUSHES = Map.of("moldau.durability", "fsync");
+    private static final Map<String, String> MOLDAU_REPLICATES = Map.of("moldau.durability", "replicated");
     private static final Map<String, String> KAFKA_FLUSHES = Map.of("flush.messages", "1");
 
     private final String name;
@@ -94,7 +95,8 @@ final class LoadedCluster implements AutoCloseable {
     String createTopic(int partitions, boolean flushes) throws IOException, InterruptedException {
         String topic = "moldau-race-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
         var settings = new HashMap<>(Map.of("min.insync.replicas", "2"));
-        if (flushes) settings.putAll(isMoldau(topic) ? MOLDAU_FLUSHES : KAFKA_FLUSHES);
+        if (isMoldau(topic)) settings.putAll(flushes ? MOLDAU_FLUSHES : MOLDAU_REPLICATES);
+        else if (flushes) settings.putAll(KAFKA_FLUSHES);
         create(new TopicSpec(topic, partitions, (short) RacedCluster.NODES, settings));
         awaitLeaders(topic);
         return topic;
