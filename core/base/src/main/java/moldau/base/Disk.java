@@ -9,6 +9,8 @@ import java.util.List;
 /// Calls that may block for long (`sync`, `syncDirectory`, reads far from a log's end, `delete` of
 /// large files) are made through [Work], or are answered on the loop where they take a `Done`.
 public interface Disk {
+    int JOURNAL_FILE_BYTES_MAX = 4 << 20;
+
     LogDir dir();
 
     File open(Path path, Mode mode);
@@ -63,6 +65,12 @@ public interface Disk {
     /// Blocks. A failure is final, as that of [File#sync].
     default void syncAll() {
         throw new UnsupportedOperationException("syncAll of " + dir());
+    }
+
+    /// The size of one file of this directory's journal, a power of two from which all its limits follow. It is 0 where
+    /// a journal would gain nothing.
+    default int journalFileBytes() {
+        return 0;
     }
 
     /// Takes `.lock` for this process, or throws `DiskFault` saying who else holds it.
@@ -123,6 +131,9 @@ public interface Disk {
         /// Blocks until all that was written is on the platter. A failure is final: the directory
         /// goes offline (I12).
         void sync();
+
+        /// Begins to write back what a [#sync] would, and does not wait for it. It is a hint, and makes nothing durable.
+        default void startSync() {}
 
         /// As [#sync], for a thread that does not own the file, so that the owner may close it at any moment.
         ///

@@ -16,6 +16,12 @@ public interface Work {
         return this;
     }
 
+    /// The queue for the writes of that directory's journal. Its threads are its own, because every acknowledgement
+    /// waits for them, and must not wait behind cold reads. Callable from any thread.
+    default Work ofJournal(LogDir directory) {
+        return of(directory);
+    }
+
     @FunctionalInterface
     interface Job {
         void run();

@@ -14,6 +14,7 @@ import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.OpenFiles;
 import moldau.base.Task;
+import moldau.base.Work;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
@@ -70,6 +71,7 @@ import moldau.broker.share.ShareSessions;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.Journals;
 import moldau.broker.storage.LogCloser;
 import moldau.broker.storage.LogOpener;
 import moldau.broker.storage.StrayLogs;
@@ -100,6 +102,7 @@ final class BrokerSide {
     private final NodeSettings node;
     private final List<DataDirectory> directories;
     private final DataDirectories dirs;
+    private final Journals journals;
     private final Throttles throttles;
     private final FirstBatches firstBatches;
     private final Failures failures;
@@ -162,11 +165,17 @@ final class BrokerSide {
                 new Throttle(world.clock(),
                         settings.get(ReplicationSettings.ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_NUM),
                         settings.get(ReplicationSettings.ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_SIZE_SECONDS)));
+        LogOpener.Failures ofJournals = (directory, why) -> {
+            if (why instanceof DiskFault) failures.directoryFailed(directory, why);
+            else needs.containment().report(Containment.Part.JOB, "journal of " + directory, why);
+        };
+        this.journals = new Journals(world, directories, ofJournals);
         var shards = new Shard[world.loops().count()];
         for (int i = 0; i < shards.length; i++) {
             shards[i] = new Shard(world.loops().data(i), world.clock(), world.work(), world.witness(), throttles,
                     this::broken);
             shards[i].containment(needs.containment());
+            shards[i].journals(journals::of);
         }
         this.shards = new Shards(shards);
         this.observer = BrokerObserver.of(
@@ -384,6 +393,7 @@ final class BrokerSide {
     void offline(DataDirectory directory) {
         LogDir dir = directory.disk().dir();
         dirs.failed(dir);
+        journals.close(directory);
         for (BrokerLoop each : loops) each.loop().insist(() -> each.assigned().offline(dir));
     }
 
@@ -412,12 +422,20 @@ final class BrokerSide {
         if (online.isEmpty()) controller.insist(marked);
         var missing = new AtomicInteger(online.size());
         for (DataDirectory each : online) {
+            Work.Job mark = () -> {
+                if (LogCloser.isClean(each, logs)) journals.delete(each);
+                LogCloser.mark(List.of(each), logs, brokerEpoch);
+            };
             // The lane is that of the directory's checkpoints, so those that were asked for are written first.
-            world.work().of(each.disk().dir()).run(each.noted(), () -> LogCloser.mark(List.of(each), logs, brokerEpoch),
-                    controller, failure -> {
-                        if (failure != null) LOG.error("The shutdown was not clean", failure);
-                        if (missing.decrementAndGet() == 0) marked.run();
-                    });
+            world.work().of(each.disk().dir()).run(each.noted(), mark, controller, failure -> {
+                if (failure != null) LOG.error("The shutdown was not clean", failure);
+                if (missing.decrementAndGet() == 0) marked.run();
+            });
         }
+    }
+
+    /// Closes the files of the journals that a clean stop has not deleted.
+    void letGo() {
+        journals.close();
     }
 }

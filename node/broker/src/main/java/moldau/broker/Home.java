@@ -14,6 +14,7 @@ import moldau.broker.config.FastFailover;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
 import moldau.broker.metadata.Directories;
+import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
 import moldau.broker.metadata.MetadataLog;
@@ -74,8 +75,8 @@ final class Home {
             var directories = new ArrayList<DataDirectory>();
             DataDirectory metadata = null;
             for (Directories.Ready ready : found.ready()) {
-                var logs = new Logs(ready.disk());
-                DataDirectory directory = DataDirectory.of(ready.id(), ready.disk(), logs, logs.takeInventory());
+                DataDirectory directory = takeInventory(ready, ready == found.metadata());
+                if (directory == null) continue;
                 directory.unopened().remove(MetadataLog.PARTITION);
                 directories.add(directory);
                 if (ready == found.metadata()) metadata = directory;
@@ -87,6 +88,23 @@ final class Home {
         } catch (RuntimeException e) {
             for (Directories.Ready ready : found.ready()) ready.disk().unlock();
             throw e;
+        }
+    }
+
+    /// @return null if the directory is offline
+    private static DataDirectory takeInventory(Directories.Ready ready, boolean hasMetadata) {
+        var logs = new Logs(ready.disk());
+        try {
+            return DataDirectory.of(ready.id(), ready.disk(), logs, logs.takeInventory());
+        } catch (DiskFault fault) {
+            boolean isFull = fault.kind() == DiskFault.Kind.FULL;
+            String why = !isFull ? fault.getMessage() : fault.getMessage() + ". Its journal has acknowledged records that"
+                    + " must be written back first.\n  to do: free 200 MB on that disk and start again. Do not delete"
+                    + " the files moldau-journal-N";
+            if (hasMetadata) throw isFull ? new DirectoryRefused(why) : fault;
+            LOG.error("Log directory {} is offline: {}", ready.disk().dir(), why);
+            ready.disk().unlock();
+            return null;
         }
     }
 

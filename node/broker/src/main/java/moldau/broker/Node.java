@@ -654,6 +654,7 @@ public final class Node {
     /// Leaves the directories to others, after [#retire]. Blocks.
     public void letGo() {
         audit.changes().close();
+        if (broker != null) broker.letGo();
         home.close();
         LOG.info("[KafkaRaftServer nodeId={}] shut down completed", settings.nodeId());
     }

@@ -5,7 +5,7 @@ package moldau.log;
 /// Never compacted are the active segment, what is at or above the last stable offset, segments with records
 /// younger than `min.compaction.lag.ms`, and segments that are not wholly below the high watermark: a follower may
 /// have to cut those, and then finds out from their batches which transactions are open. Nor is anything that no
-/// snapshot of the producers [covers][KnownProducers#coveredEnd] yet.
+/// snapshot of the producers [covers][KnownProducers#coveredEnd] yet, or that the journal may have entries of.
 ///
 /// @param from what is below was compacted before
 /// @param upTo how far it may be compacted now
@@ -49,6 +49,7 @@ record Dirt(long from, long upTo, double ratio, long rewriteFrom) {
         long from = Math.max(start, log.cleanEnd());
         long upTo = Math.min(log.lastStableOffset(), segments.active().baseOffset);
         upTo = Math.min(upTo, log.knownProducers().coveredEnd());
+        upTo = Math.min(upTo, log.durable().journaling().firstWithEntries());
         long cleanBytes = 0;
         long dirtyBytes = 0;
         boolean overdue = false;

@@ -1,9 +1,15 @@
 package moldau.log;
 
+import java.util.List;
+import java.util.function.Function;
 import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.SyncBatch;
 import moldau.base.WorkLock;
+import moldau.log.journal.Entry;
+import moldau.log.journal.Key;
 
-/// How much of a log is on the platter, and what the next [Flush] has to bring there.
+/// How much of a log is on the platter, and what the next [Flush] or entry of the journal has to bring there.
 final class Durable {
     private final Log log;
     private final Disk disk;
@@ -11,6 +17,9 @@ final class Durable {
     private DirectoryLease lease;
 
     private long recoveryPoint;
+    /// All below it is in a flushed segment or in the journal.
+    private long journaledEnd;
+    private final Journaling journaling = new Journaling();
     private final Unsynced ownDirectory = new Unsynced();
     private final Unsynced parent = new Unsynced();
     private final Unsynced metadata = new Unsynced();
@@ -89,6 +98,7 @@ final class Durable {
     void renamed() {
         lease = new DirectoryLease(disk);
         generation++;
+        journaling.giveUp();
         doubted();
     }
 
@@ -110,6 +120,25 @@ final class Durable {
     /// Below it all is on the platter.
     long recoveryPoint() {
         return recoveryPoint;
+    }
+
+    /// Below it a power failure takes nothing.
+    long end() {
+        return Math.max(recoveryPoint, journaledEnd);
+    }
+
+    Journaling journaling() {
+        return journaling;
+    }
+
+    /// Removes the keys of a log that is being opened, before its recovery may change a byte. Blocks.
+    void removeKeys() {
+        List<Key> keys = journaling.all();
+        if (keys.isEmpty()) return;
+        SyncBatch.run(disk, keys.stream().map(Key::segment).toList());
+        for (Key each : keys) disk.delete(log.directory().child(each.name()));
+        disk.syncDirectory(log.directory());
+        journaling.deleted(keys);
     }
 
     /// Whether a flush has covered the closed segment that ends at `end`. The recovery point may have reached that
@@ -135,12 +164,15 @@ final class Durable {
     /// All from `end` on was cut: a flush under way does not count.
     void cutTo(long end) {
         generation++;
+        journaling.giveUp();
         recoveryPoint = Math.min(recoveryPoint, end);
+        journaledEnd = Math.min(journaledEnd, end);
     }
 
     boolean wantsFlush(long nowMs) {
         if (!log.tip.isSettled() || recoveryPoint < log.segments.active().baseOffset) return true;
         if (log.tier().isStartUnflushed() || log.snapshots.wantsFlush(nowMs)) return true;
+        if (journaling.wantsFlush(log.segments.active().baseOffset)) return true;
         boolean hasSegmentToLeave = log.settings().tiering().movesOut() && log.segments.count() > 1;
         if (hasSegmentToLeave && !isFlushed(log.segments.active().baseOffset)) return true;
         if (recoveryPoint >= log.endOffset()) return false;
@@ -148,21 +180,49 @@ final class Durable {
             || nowMs - flushedMs >= log.settings().flushMs();
     }
 
-    Flush flush() {
+    /// The journal keeps only bytes of the active segment. A recovery makes indexes and the latest epochs of them.
+    ///
+    /// @return how many bytes it would have to take now; -1 if only a [Flush] will do
+    int bytesForJournal(long nowMs) {
+        long base = log.segments.active().baseOffset;
+        int durableBytes = journaling.durableBytes(base);
+        boolean needsFlush = durableBytes < 0 || ownDirectory.is() || parent.is() || metadata.is() || isFlushOwed
+            || !log.epochs.isFileStart() || wantsFlush(nowMs);
+        // A repair is about to replace bytes of this segment.
+        boolean isCorrupt = log.health().damage() != null && log.health().damage().segment() == base;
+        return needsFlush || isCorrupt ? -1 : log.tip.written() - durableBytes;
+    }
+
+    /// @param bytes as [#bytesForJournal] has just said
+    Entry entry(int bytes) {
+        Disk.Slice slice = log.bench().reading(log.segments.active().log).slice(log.tip.written() - bytes, bytes);
+        return new Entry(journaling.use(), slice, log.endOffset());
+    }
+
+    boolean journaled(Entry entry) {
+        if (!entry.isDurable() || !journaling.journaled(entry.key(), entry.endPosition())) return false;
+        journaledEnd = entry.endOffset();
+        return true;
+    }
+
+    /// @param keys makes a key for a segment; null if the log needs none
+    Flush flush(Function<Path, Key> keys) {
+        Segment active = log.segments.active();
         boolean isBehind = log.epochs.isFileBehind(log.endOffset());
-        boolean settled =
-            recoveryPoint == log.endOffset() && !ownDirectory.is() && log.tip.isSettled();
+        boolean settled = recoveryPoint == log.endOffset() && !ownDirectory.is() && log.tip.isSettled()
+            && !journaling.wantsFlush(active.baseOffset);
         SnapshotWrites snapshots = log.snapshots.writes(lease);
         if (settled && !isBehind && !log.tier().isStartUnflushed() && snapshots == null) return null;
         Flush flush = emptyFlush();
-        flush.reuseDescriptor(log.segments.active());
+        flush.reuseDescriptor(active);
+        flush.keys = journaling.begin(active, log.tip.written(), keys);
         flush.snapshots = snapshots;
         if (log.tier().isStartUnflushed()) flush.tierStart = log.tier().deletedBefore;
         if (isBehind) flush.epochs = log.epochs.text();
         flush.epochsVersion = log.epochs.version();
         flush.cuts = log.tip.cuts();
         flush.rollMarkers = rollMarkers.names();
-        flush.syncsDirectory = ownDirectory.is();
+        flush.syncsDirectory = ownDirectory.is() || flush.keys.changesFiles();
         flush.syncsParent = parent.is();
         flush.directoryChanges = ownDirectory.changes();
         flush.parentChanges = parent.changes();
@@ -176,10 +236,13 @@ final class Durable {
     Flush lastFlush() {
         log.knownProducers().snapshotForStop();
         Segment active = log.segments.active();
-        Flush flush = flush();
+        journaling.cancelUnmade();
+        Flush flush = flush(null);
+        if (flush == null) journaling.all().forEach(Key::cover);
         if (flush == null && !active.isChanged()) return null;
         if (flush == null) flush = emptyFlush();
         flush.closes(active);
+        flush.covered = journaling.all();
         // The next process may remove local segments of a tiered log, and their epochs are then only in this file.
         flush.syncsEpochs = !log.epochs.isFileStart() || log.settings().tiering().isOn();
         return flush;
@@ -196,9 +259,11 @@ final class Durable {
         if (flush.snapshots != null) snapshotsFlushed(flush, nowMs);
         if (flush.generation() != generation) return recoveryPoint;
         log.epochNote().flushed(flush.directoryChanges);
+        journaling.deleted(flush.keys.deleted());
         // A new replica fetches nothing until its recovery point moves.
         isFlushOwed = !flush.isComplete() || log.knownProducers().owesPast();
         if (isFlushOwed) return flush.upTo();
+        journaling.flushed(flush.keys, flush.hasMadeKey);
         ownDirectory.synced(flush.directoryChanges);
         parent.synced(flush.parentChanges);
         metadata.synced(flush.metadataChanges);

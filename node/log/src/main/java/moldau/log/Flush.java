@@ -8,13 +8,15 @@ import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.WorkLock;
 import moldau.base.fault.DiskFault;
+import moldau.log.journal.Key;
 
 /// Everything one log has to sync, captured on its loop, run off it. After `run` returned the loop
 /// calls [Log#flushed]. A failure is final: the directory goes offline and is never synced again
 /// (I12).
 ///
 /// Order: snapshots and epochs first, then the segments from the recovery point on, closed ones with their indexes,
-/// then the directories. So the recovery point never passes something that a recovery from there could not find.
+/// then the journal's keys, then the directories. So the recovery point never passes something that a recovery from
+/// there could not find, and no key is gone before its entries are in their segment.
 public final class Flush {
     /// A sector.
     private static final int IN_PLACE_BYTES_MAX = 512;
@@ -55,6 +57,10 @@ public final class Flush {
     private Segment closing;
     /// Null if the queue of snapshots is empty.
     SnapshotWrites snapshots;
+    Journaling.Change keys = Journaling.Change.NONE;
+    boolean hasMadeKey;
+    /// The keys of a log that is closed for good, whose entries this flush makes needless.
+    List<Key> covered = List.of();
 
     Flush(Disk disk, WorkLock writing, Path directory, long upTo, int generation) {
         this.disk = disk;
@@ -134,12 +140,26 @@ public final class Flush {
             for (Path file : files) sync(file);
             // The next process takes this file for durable, and lets the recovery point pass its epochs.
             if (epochs != null && !syncsEpochs) sync(directory.child(Epochs.FILE));
+            if (keys.changesFiles()) writing.run(this::changeKeys);
             boolean renamed = epochs != null || isTierStartStored
                 || snapshots != null && !snapshots.stored().isEmpty();
             if (syncsDirectory || renamed) disk.syncDirectory(directory);
             for (String each : rollMarkers) disk.delete(directory.child(each));
+            covered.forEach(Key::cover);
         } catch (DiskFault fault) {
             ignoreIfGone(fault);
+        }
+    }
+
+    private void changeKeys() {
+        for (Key each : keys.deleted()) disk.delete(directory.child(each.name()));
+        if (keys.made() == null || keys.made().isCovered()) return;
+        try {
+            disk.open(directory.child(keys.made().name()), Disk.Mode.CREATE).close();
+            hasMadeKey = true;
+        } catch (DiskFault fault) {
+            // The log goes on without the journal.
+            if (fault.kind() != DiskFault.Kind.FULL) throw fault;
         }
     }
 

@@ -90,7 +90,7 @@ public final class Health {
     public boolean mend(Mend mend) {
         if (mend.revision() != revision || mend.endOffset() > log.highWatermark()) return false;
         Segment segment = segmentOf(mend.damage().segment());
-        if (segment.baseOffset != mend.damage().segment()) return false;
+        if (segment.baseOffset != mend.damage().segment() || isJournaled(segment)) return false;
         mend.write(segment, log.bench());
         log.resumePoints().mended(segment.baseOffset);
         repairs++;
@@ -108,6 +108,7 @@ public final class Health {
         Segment segment = segmentOf(corrupt.segment());
         // A recovery takes all segments before a gap for flushed.
         if (log.losses().firstGap() != null || segment.baseOffset > log.recoveryPoint()) return false;
+        if (isJournaled(segment)) return false;
         if (segment == log.segments.active() && !(log.tip.isIdle() && log.roll(nowMs))) return false;
         long end = log.segments.endOf(log.segments.floor(segment.baseOffset), log.endOffset());
         log.resumePoints().revokeAbove(0);
@@ -118,6 +119,11 @@ public final class Health {
         repairs++;
         revised();
         return true;
+    }
+
+    /// A replay would undo any change of such a segment.
+    private boolean isJournaled(Segment segment) {
+        return segment.baseOffset >= log.durable().journaling().firstWithEntries();
     }
 
     /// How often corrupt bytes were replaced or cut off since the log was opened.

@@ -10,6 +10,9 @@ import moldau.base.Path;
 import moldau.base.Work;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.log.journal.Entry;
+import moldau.log.journal.Journal;
+import moldau.log.journal.Key;
 import moldau.wire.Uuid;
 
 /// One partition's log: batches one after another in segment files, each file named by its first
@@ -21,7 +24,8 @@ import moldau.wire.Uuid;
 ///   ....[ committed ......]( open transaction )( not yet on  )  gathered, not yet written
 ///       [                                      ( all in sync )]
 ///   [ segment 0 ][ segment 1 ][ active segment ................]
-///                      ^ recoveryPoint: below it all is on the platter
+///                      ^ recoveryPoint: below it all is in flushed segments
+///                                      ^ durableEnd: below it all is there or in the journal
 /// ```
 ///
 /// **Ownership.** Made by [#create] or [#open], which may block, on any thread; then [#use] gives
@@ -217,9 +221,14 @@ public final class Log {
         return producers.isAny() ? producers.lastStableOffset() : highWatermark;
     }
 
-    /// All below is on the platter. Moved by [#flushed].
+    /// All below is in flushed segments, so a recovery need not read it. Moved by [#flushed].
     public long recoveryPoint() {
         return durable.recoveryPoint();
+    }
+
+    /// A power failure takes nothing below it. Moved by [#flushed] and [#journaled].
+    public long durableEnd() {
+        return durable.end();
     }
 
     /// Bytes of all segments.
@@ -510,6 +519,11 @@ public final class Log {
         return snapshots.hasUntried();
     }
 
+    /// Whether the journal may have entries of a closed segment, which keep compaction from it until the next [#flush].
+    public boolean hasJournaledClosedSegment() {
+        return durable.journaling().firstWithEntries() < activeBaseOffset();
+    }
+
     /// What compaction would do now; null if it does not pay or may not be (see [Dirt]).
     public Cleaning cleaning(Cleaning.Limits limits, long nowMs) {
         Dirt dirt = Dirt.of(this, bench, nowMs);
@@ -665,7 +679,42 @@ public final class Log {
 
     /// What has to be synced for all that is written to be on the platter; null if nothing.
     public Flush flush() {
-        return durable.flush();
+        return durable.flush(null);
+    }
+
+    /// As [#flush()], and afterwards `journal` can take the next appends.
+    public Flush flush(Journal journal) {
+        return durable.flush(journal::newKey);
+    }
+
+    /// How many bytes the journal would have to take for all that is written to be durable; -1 if that needs a [#flush].
+    public int bytesForJournal(long nowMs) {
+        return durable.bytesForJournal(nowMs);
+    }
+
+    /// Captures the last bytes, in place of a [#flush]. Only one of the two is under way at a time.
+    ///
+    /// @param bytes what [#bytesForJournal] has just returned
+    public Entry journalEntry(int bytes) {
+        return durable.entry(bytes);
+    }
+
+    /// Tells that the journal is done with `entry`: moves [#durableEnd].
+    ///
+    /// @return false if the entry does not count, and a [#flush] has to take its place
+    public boolean journaled(Entry entry) {
+        return durable.journaled(entry);
+    }
+
+    /// Whether the journal may have entries of this log. Nothing can be truncated or repaired then, because a replay
+    /// would undo it.
+    public boolean isJournaled() {
+        return durable.journaling().hasEntries();
+    }
+
+    /// Makes the next [#flush] void all entries that the journal has of this log.
+    public void leaveJournal() {
+        durable.journaling().giveUp();
     }
 
     /// Tells that `flush.run` went well: moves [#recoveryPoint], unless the log was cut or renamed meanwhile.
@@ -702,6 +751,7 @@ public final class Log {
     /// @param unique names the deletion, or the first number from it on that is not in use
     public Removal delete(Uuid unique) {
         Path renamed = rename(LogName.unused(disk, partition, LogName.Kind.DELETE, unique));
+        durable.journaling().all().forEach(Key::cover);
         return new Removal(disk, List.of(renamed), settings.fileDeleteDelayMs());
     }
 
@@ -728,7 +778,7 @@ public final class Log {
         assert tier.deletedBefore <= startOffset : tier.deletedBefore + " > " + startOffset;
         assert startOffset <= highWatermark : startOffset + " > " + highWatermark;
         assert highWatermark <= endOffset : highWatermark + " > " + endOffset;
-        assert recoveryPoint() <= endOffset : recoveryPoint() + " > " + endOffset;
+        assert durableEnd() <= endOffset : durableEnd() + " > " + endOffset;
         assert endOffset <= tip.nextOffset() : endOffset + " > " + tip.nextOffset();
         assert segments.first().baseOffset <= startOffset : startOffset;
         assert segments.active().baseOffset <= endOffset : endOffset;

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.Malformed;
+import moldau.log.journal.JournalFiles;
+import moldau.log.journal.Replay;
 
 /// All logs of one directory, as files: what is there, what the last life left noted, and the notes
 /// this life leaves. Holds no open log. Every method blocks; callable from any thread, each file
@@ -19,6 +21,7 @@ import moldau.base.fault.Malformed;
 ///   log-start-offset-checkpoint
 ///   replication-offset-checkpoint
 ///   cleaner-offset-checkpoint
+///   moldau-journal-<n>                    only while a node runs, and after a crash
 ///   <topic>-<partition>/                  see LogName
 /// ```
 ///
@@ -33,12 +36,13 @@ public final class Logs {
         this.disk = disk;
     }
 
-    /// What a start finds. Reads the marker of a clean stop and removes it durably, so that the
-    /// next life is taken for unclean until it says otherwise (KIP-966).
+    /// What a start finds, once the journal is replayed. Reads the marker of a clean stop and removes it durably, so that
+    /// the next life is taken for unclean until it says otherwise (KIP-966).
     ///
     /// A deleted log without a topic id is removed at once. It may have the name of a [KeptLog], and a delayed removal
     /// would then hit the log that the next deletion of its topic keeps there.
     public Inventory takeInventory() {
+        replayJournal();
         OptionalLong clean = CleanMarker.take(disk);
         List<TopicPartition> live = new ArrayList<>();
         List<Path> deleting = new ArrayList<>();
@@ -62,6 +66,12 @@ public final class Logs {
         return new Inventory(clean, live, deleting, kept, future, stray,
             read(Checkpoint.RECOVERY_POINT), read(Checkpoint.LOG_START),
             read(Checkpoint.HIGH_WATERMARK), read(Checkpoint.CLEANER));
+    }
+
+    private void replayJournal() {
+        if (disk.exists(CleanMarker.PATH) && JournalFiles.in(disk).isEmpty()) return;
+        Replay.run(disk, disk.list(Path.ROOT).stream()
+            .filter(each -> LogName.parse(each.name()) != null && disk.isDirectory(each)).toList());
     }
 
     /// Opens one of the inventory's live logs, recovering it if the last stop was unclean.

@@ -12,6 +12,7 @@ import moldau.log.OpeningAction.OnEnd;
 import moldau.log.OpeningAction.OnFile;
 import moldau.log.OpeningAction.OnSnapshot;
 import moldau.log.OpeningAction.OnStart;
+import moldau.log.journal.Key;
 import moldau.wire.batch.Batch;
 
 /// Opens one log from its files. Blocks; used once, on any thread.
@@ -106,6 +107,7 @@ final class Opening {
         log.epochNote().opened(scene.names);
         log.losses().opened();
         log.losses().compareEnd(hints);
+        log.durable().journaling().resume(segments.active().baseOffset, segments.active().size(bench));
         log.recovered(new Recovered(end.isClean(), end.scannedBytes, offcuts.bytes(), offcuts.segmentCount()));
         log.checkInvariants();
         // The first append would read this on the event loop.
@@ -116,7 +118,11 @@ final class Opening {
 
     /// The swaps come first, because a `.log.cleaned` must outlive the swaps that it speaks against.
     private void sortOutFiles() {
-        for (Path file : disk.list(log.directory())) scene.names.add(file.name());
+        for (Path file : disk.list(log.directory())) {
+            if (Key.of(file) instanceof Key key) log.durable().journaling().found(key);
+            else scene.names.add(file.name());
+        }
+        if (!hints.clean()) log.durable().removeKeys();
         long unfinishedFrom = Swaps.unfinishedFrom(scene.names);
         for (String name : List.copyOf(scene.names)) {
             long base = Swaps.baseOffset(name);
@@ -244,6 +250,7 @@ final class Opening {
 
     /// @param trustedEnd all below it is on the disk as it should be
     private End recoverFrom(long trustedEnd) {
+        log.durable().removeKeys();
         int first = segments.recoveredFrom(trustedEnd);
         // All before a lost segment was flushed, and a scan across it would end the log there.
         for (int i = first; i < segments.count(); i++) if (segments.get(i).isLost()) first = i + 1;
@@ -284,6 +291,7 @@ final class Opening {
     }
 
     private End beginAnew(long start, long scannedBytes) {
+        log.durable().removeKeys();
         List<Path> files = new ArrayList<>();
         while (segments.count() > 0) {
             segments.active().retire(bench, files);

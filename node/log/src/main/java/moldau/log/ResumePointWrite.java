@@ -1,8 +1,11 @@
 package moldau.log;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import moldau.base.Disk;
 import moldau.base.Path;
+import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 
 /// Syncs the indexes of the active segment, and writes the next [ResumePoint]. It is captured on the log's loop and
@@ -16,6 +19,7 @@ public final class ResumePointWrite {
     private final Path directory;
     private final FrozenProducers producers;
     private final List<Transactions.Ended> unstable;
+    private boolean isWritten;
     private boolean isStored;
 
     ResumePointWrite(Log log, SegmentPrefix prefix) {
@@ -29,13 +33,19 @@ public final class ResumePointWrite {
 
     /// Blocks. On any thread, once. A failure is final, as that of a [Flush].
     public void run() {
-        Path next = directory.child(ResumePoint.NEXT_FILE);
+        runAll(List.of(this));
+    }
+
+    /// Runs those of one disk together. The writeback of all their files is started first, with that of the segments, so
+    /// that their syncs and the flushes that follow share the file system's commits. Blocks.
+    public static void runAll(List<ResumePointWrite> writes) {
+        for (ResumePointWrite each : writes) each.unlessGone(each::write);
+        for (ResumePointWrite each : writes) if (each.isWritten) each.unlessGone(each::sync);
+    }
+
+    private void unlessGone(Task step) {
         try {
-            if (prefix.offsetEntries() > 0) sync(SegmentFiles.INDEX);
-            if (prefix.timeEntries() > 0) sync(SegmentFiles.TIME_INDEX);
-            if (prefix.aborts() > 0) sync(SegmentFiles.TXN_INDEX);
-            isStored = write(next, new ResumePoint(prefix, prefix.fingerprint(disk, directory), unstable));
-            if (!isStored) disk.delete(next);
+            step.run();
         } catch (DiskFault fault) {
             // The segment or the whole log may have left meanwhile.
             if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
@@ -46,21 +56,45 @@ public final class ResumePointWrite {
         return isStored;
     }
 
-    private void sync(String suffix) {
-        try (Disk.File file = disk.open(prefix.path(directory, suffix), Disk.Mode.READ)) {
-            file.sync();
+    private List<Path> indexes() {
+        var indexes = new ArrayList<Path>();
+        if (prefix.offsetEntries() > 0) indexes.add(prefix.path(directory, SegmentFiles.INDEX));
+        if (prefix.timeEntries() > 0) indexes.add(prefix.path(directory, SegmentFiles.TIME_INDEX));
+        if (prefix.aborts() > 0) indexes.add(prefix.path(directory, SegmentFiles.TXN_INDEX));
+        return indexes;
+    }
+
+    private void write() {
+        with(prefix.path(directory, SegmentFiles.LOG), Disk.File::startSync);
+        for (Path each : indexes()) with(each, Disk.File::startSync);
+        var point = new ResumePoint(prefix, prefix.fingerprint(disk, directory), unstable);
+        isWritten = hasRoomFor(Disk.Mode.CREATE, file -> {
+            point.write(file, producers);
+            file.startSync();
+        });
+    }
+
+    private void sync() {
+        for (Path each : indexes()) with(each, Disk.File::sync);
+        isStored = hasRoomFor(Disk.Mode.READ, Disk.File::sync);
+    }
+
+    private void with(Path path, Consumer<Disk.File> use) {
+        try (Disk.File file = disk.open(path, Disk.Mode.READ)) {
+            use.accept(file);
         }
     }
 
-    /// @return false if the disk is full
-    private boolean write(Path path, ResumePoint point) {
-        try (Disk.File file = disk.open(path, Disk.Mode.CREATE)) {
-            point.write(file, producers);
-            file.sync();
+    /// Uses the file of the next resume point, and deletes it if the disk is full.
+    private boolean hasRoomFor(Disk.Mode mode, Consumer<Disk.File> use) {
+        Path next = directory.child(ResumePoint.NEXT_FILE);
+        try (Disk.File file = disk.open(next, mode)) {
+            use.accept(file);
             return true;
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
-            return false;
         }
+        disk.delete(next);
+        return false;
     }
 }

@@ -92,6 +92,7 @@ final class Truncation {
     }
 
     private void dropAfter(long offset) {
+        assertNotJournaled();
         log.resumePoints().revokeAbove(offset);
         while (segments.active().baseOffset > offset) {
             segments.active().retire(bench, files);
@@ -110,6 +111,7 @@ final class Truncation {
     ///
     /// @return files to be deleted later
     List<Path> fully(long offset, long nowMs) {
+        assertNotJournaled();
         log.resumePoints().revokeAbove(0);
         // A crash in between must leave the first segments: a follower fetches a missing end, but no missing start.
         for (int i = segments.count() - 1; i >= 0; i--) segments.get(i).retire(bench, files);
@@ -121,5 +123,9 @@ final class Truncation {
         log.tip.begin(segment);
         log.beginsAt(offset);
         return files;
+    }
+
+    private void assertNotJournaled() {
+        assert !log.isJournaled() : "I128: a replay would undo the truncation of " + log.partition();
     }
 }

@@ -218,6 +218,11 @@ final class OsDisk implements Disk {
     }
 
     @Override
+    public int journalFileBytes() {
+        return JOURNAL_FILE_BYTES_MAX;
+    }
+
+    @Override
     public boolean canSyncAll() {
         return SyncFs.isAvailable();
     }

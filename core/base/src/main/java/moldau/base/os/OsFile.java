@@ -153,6 +153,11 @@ final class OsFile implements Disk.File {
     }
 
     @Override
+    public void startSync() {
+        if (LinuxCalls.Support.EXISTS) PageCache.startWriteback(real);
+    }
+
+    @Override
     public boolean syncIfOpen() {
         int before;
         do {

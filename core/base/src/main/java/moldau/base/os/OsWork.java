@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.UnpackLock;
@@ -30,6 +31,7 @@ final class OsWork implements Work {
     private final Map<Object, ArrayDeque<Item>> lanes = new HashMap<>();
     private final Set<Thread> idle = new HashSet<>();
     private final Map<LogDir, OsWork> directories = new HashMap<>();
+    private final Map<LogDir, OsWork> journals = new HashMap<>();
     private int threads;
     private int started;
     private boolean stopped;
@@ -76,13 +78,22 @@ final class OsWork implements Work {
 
     @Override
     public Work of(LogDir directory) {
+        return queue(directories, "disk", directory);
+    }
+
+    @Override
+    public Work ofJournal(LogDir directory) {
+        return queue(journals, "journal", directory);
+    }
+
+    private Work queue(Map<LogDir, OsWork> queues, String purpose, LogDir directory) {
         lock.lock();
         try {
             if (stopped) return this;
-            OsWork queue = directories.get(directory);
+            OsWork queue = queues.get(directory);
             if (queue == null) {
-                queue = new OsWork(name + "-disk" + directories.size(), threadsMax, unpackLock);
-                directories.put(directory, queue);
+                queue = new OsWork(name + "-" + purpose + queues.size(), threadsMax, unpackLock);
+                queues.put(directory, queue);
             }
             return queue;
         } finally {
@@ -162,7 +173,7 @@ final class OsWork implements Work {
             stopped = true;
             filled.signalAll();
             ending = ready.isEmpty() ? List.copyOf(idle) : List.of();
-            queues = List.copyOf(directories.values());
+            queues = Stream.concat(directories.values().stream(), journals.values().stream()).toList();
         } finally {
             lock.unlock();
         }

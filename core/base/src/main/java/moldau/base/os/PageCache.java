@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import moldau.base.backport.NeedsNewerJava;
 
-/// Finds out whether a range of a file is in Linux's page cache, brings it there, and drops it. No byte is copied.
+/// Finds out whether a range of a file is in Linux's page cache, brings it there, has it written back, and drops it.
+/// No byte is copied.
 @NeedsNewerJava(guard = "LinuxCalls.Support.EXISTS")
 final class PageCache {
     private static final Path NOWHERE = Path.of("/dev/null");
     private static final int POSIX_FADV_DONTNEED = 4;
+    private static final int SYNC_FILE_RANGE_WRITE = 2;
     /// The kernel caches a file in units of up to this size, and keeps a unit that the range covers only in part.
     private static final long FOLIO_BYTES_MAX = 2 << 20;
 
@@ -48,7 +50,19 @@ final class PageCache {
                 (int) Calls.FADVISE.invokeExact(state, fd, from, 0L, POSIX_FADV_DONTNEED));
     }
 
+    /// Starts the writeback of the file's dirty pages, and does not wait for it.
+    static void startWriteback(Path file) {
+        try {
+            LinuxCalls.with(file, LinuxCalls.READ, (state, fd) ->
+                    (int) Calls.SYNC_FILE_RANGE.invokeExact(state, fd, 0L, 0L, SYNC_FILE_RANGE_WRITE));
+        } catch (IOException _) {
+            // The sync that follows does all the work then, and reports what is wrong.
+        }
+    }
+
     private static final class Calls {
+        static final MethodHandle SYNC_FILE_RANGE = LinuxCalls.function(
+                "sync_file_range", ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
         static final MethodHandle FADVISE = LinuxCalls.function(
                 "posix_fadvise", ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
     }

@@ -27,6 +27,8 @@ import moldau.base.sim.Node.Inode;
 public final class SimDisk implements Disk {
     /// The kernel writes back by itself what waits too long; also bounds our memory.
     private static final int PENDING_MAX = 4096;
+    /// So small that a few records fill the journal, and a round frees it.
+    private static final int JOURNAL_FILE_BYTES = 32 << 10;
 
     private final LogDir dir;
     private final Ills ills;
@@ -42,6 +44,7 @@ public final class SimDisk implements Disk {
     private boolean lockedByOther;
     private int slicesLent;
     private long syncs;
+    private int journalFileBytes = JOURNAL_FILE_BYTES;
     private Consumer<Path> createdOnLoop = _ -> {};
 
     /// A disk of its own, outside any universe, whose time stands still.
@@ -204,6 +207,16 @@ public final class SimDisk implements Disk {
             throw missing("sync directory " + directory);
         }
         apply(new Step.FolderSynced(folder.id()));
+    }
+
+    @Override
+    public int journalFileBytes() {
+        return journalFileBytes;
+    }
+
+    /// It counts from the next start of a node.
+    public void journalFileBytes(int bytes) {
+        journalFileBytes = bytes;
     }
 
     @Override

@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.TreeMap;
 import moldau.base.LogDir;
 import moldau.base.TurnEndTask;
+import moldau.log.journal.Journal;
 
 /// Starts the flushes that the partitions of one event loop have asked for during a turn.
 ///
-/// Short flushes of one log directory form groups, whose partitions all learn their results in the same turn. A
-/// follower then reports them in one fetch, and a leader answers a consumer once. If each flush reported back by
-/// itself, each would cause a round of requests, which costs more CPU than the fsync.
+/// The entries for a journal go to it together. Other short flushes of one log directory form groups, whose partitions
+/// all learn their results in the same turn. A follower then reports them in one fetch, and a leader answers a consumer
+/// once. If each flush reported back by itself, each would cause a round of requests, which costs more CPU than the
+/// fsync.
 final class FlushScheduler {
     /// A group takes as many worker threads as a directory has, because a disk serves concurrent flushes together.
     private static final int JOBS_PER_GROUP = 8;
@@ -33,13 +35,20 @@ final class FlushScheduler {
     private void startAll() {
         List<Syncing> due = scheduled;
         scheduled = new ArrayList<>();
+        var entries = new TreeMap<LogDir, List<Journal.Waiting>>();
         var byDirectory = new TreeMap<LogDir, List<PartitionFlush>>();
         for (Syncing each : due) {
             PartitionFlush flush = each.beginScheduled();
             if (flush == null) continue;
-            if (flush.isShort()) byDirectory.computeIfAbsent(flush.directory(), _ -> new ArrayList<>()).add(flush);
-            else flush.startAlone();
+            if (flush.isJournaled()) {
+                entries.computeIfAbsent(flush.directory(), _ -> new ArrayList<>()).add(flush.forJournal());
+            } else if (flush.isShort()) {
+                byDirectory.computeIfAbsent(flush.directory(), _ -> new ArrayList<>()).add(flush);
+            } else {
+                flush.startAlone();
+            }
         }
+        entries.forEach((directory, of) -> shard.journal(directory).write(of));
         for (List<PartitionFlush> flushes : byDirectory.values()) {
             for (int from = 0; from < flushes.size(); from += GROUP_SIZE_MAX) {
                 new Group(flushes.subList(from, Math.min(flushes.size(), from + GROUP_SIZE_MAX))).start();

@@ -601,7 +601,7 @@ public final class Partition implements LedPartition {
 
     /// Whether a power failure would take neither records nor the agreed epoch.
     public boolean isFlushed() {
-        return log.recoveryPoint() >= log.endOffset() && !log.epochNote().awaitsFlush();
+        return log.durableEnd() >= log.endOffset() && !log.epochNote().awaitsFlush();
     }
 
     /// Whether the replica counts for a commit only after a flush.

@@ -4,13 +4,18 @@ import moldau.base.LogDir;
 import moldau.base.fault.DiskFault;
 import moldau.log.Flush;
 import moldau.log.Log;
+import moldau.log.journal.Entry;
+import moldau.log.journal.Journal;
 
 /// One flush of a partition's log, and of its future replica during the last step of a move between directories. It is
-/// captured on the partition's event loop, runs on a worker thread, and is applied on the event loop again.
+/// captured on the partition's event loop, runs on a worker thread, and is applied on the event loop again. If writes
+/// wait for it and it has only a few new bytes, it is an entry of the directory's journal instead.
 final class PartitionFlush {
     private final Partition partition;
     private final Shard shard;
     private final FutureReplica future;
+    /// Null unless the journal makes this flush.
+    private final Entry entry;
     /// Each of the two is null if its log has nothing to flush.
     private final Flush ofLog;
     private final Flush ofFuture;
@@ -19,16 +24,35 @@ final class PartitionFlush {
     private DiskFault futureFailure;
     private long tookNanos;
 
-    PartitionFlush(Partition partition) {
+    /// @param mayUseJournal false if somebody wants the recovery point to move
+    PartitionFlush(Partition partition, boolean mayUseJournal) {
         this.partition = partition;
         this.shard = partition.shard();
         this.future = partition.move();
-        this.ofLog = partition.log().flush();
-        this.ofFuture = future != null && future.isTwin() ? future.log().flush() : null;
+        Log log = partition.log();
+        boolean isTwin = future != null && future.isTwin();
+        Journal journal = partition.syncing().isAwaited() && !isTwin ? shard.journal(directory()) : null;
+        int bytes = journal != null && mayUseJournal ? log.bytesForJournal(shard.wallMs()) : -1;
+        this.entry = bytes > 0 && journal.takes(bytes) ? log.journalEntry(bytes) : null;
+        if (entry != null || bytes == 0) this.ofLog = null;
+        else this.ofLog = journal != null ? log.flush(journal) : log.flush();
+        this.ofFuture = isTwin ? future.log().flush() : null;
     }
 
     boolean isEmpty() {
-        return ofLog == null && ofFuture == null;
+        return entry == null && ofLog == null && ofFuture == null;
+    }
+
+    boolean isJournaled() {
+        return entry != null;
+    }
+
+    Journal.Waiting forJournal() {
+        return new Journal.Waiting(entry, shard.loop(), () -> {
+            failure = entry.failure();
+            tookNanos = entry.tookNanos();
+            report();
+        });
     }
 
     /// Whether this is one fsync of the latest appends. Any other flush may have a whole segment to write, and other
@@ -90,7 +114,9 @@ final class PartitionFlush {
 
     /// Tells the partition what is durable now, or that its directory has failed.
     void apply() {
-        if (ofLog != null && failure == null) shard.traffic().flushed(partition, tookNanos);
+        if (ofLog != null && shard.journal(directory()) instanceof Journal journal) fail(journal.fault());
+        boolean hasFlushed = entry != null ? entry.isDurable() : ofLog != null && failure == null;
+        if (hasFlushed) shard.traffic().flushed(partition, tookNanos);
         if (partition.isGone()) return;
         if (failure != null) {
             shard.broken(partition, failure);
@@ -101,6 +127,7 @@ final class PartitionFlush {
             else future.unsynced(futureFailure);
         }
         Log log = partition.log();
-        partition.synced(ofLog != null ? log.flushed(ofLog, shard.wallMs()) : log.recoveryPoint());
+        if (entry != null && !log.journaled(entry)) partition.syncing().bypassJournal();
+        else partition.synced(ofLog != null ? log.flushed(ofLog, shard.wallMs()) : log.durableEnd());
     }
 }

@@ -16,6 +16,7 @@ import moldau.base.Witness;
 import moldau.base.Work;
 import moldau.base.fault.DiskFault;
 import moldau.log.TopicPartition;
+import moldau.log.journal.Journal;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
@@ -53,6 +54,7 @@ public final class Shard {
     private RetentionHolds holds = RetentionHolds.NONE;
     private Consumer<Partition> starts = each -> each.startCheckpointed(each.log().startOffset());
     private Function<Partition, Tier> tiers = _ -> Tier.NONE;
+    private Function<LogDir, Journal> journals = _ -> null;
     private Containment containment;
     private Drops drops;
     /// The partitions into whose directories a compaction is writing.
@@ -201,6 +203,16 @@ public final class Shard {
     /// As [#traffic].
     public Waits waits() {
         return waits;
+    }
+
+    /// Who knows the journal of each log directory, or null; before anything is appended.
+    public void journals(Function<LogDir, Journal> journals) {
+        this.journals = journals;
+    }
+
+    /// @return null if the directory has none
+    Journal journal(LogDir directory) {
+        return journals.apply(directory);
     }
 
     FlushScheduler flushes() {

@@ -13,6 +13,10 @@ public final class Syncing {
     private final Partition partition;
     private final Shard shard;
     private State state = State.IDLE;
+    /// The next flush has to be one of the log's own files.
+    private boolean bypassesJournal;
+    private boolean isInJournal;
+    private boolean hasFailed;
     private long askedMs;
     /// Worker threads set it too, so that a slow disk shows progress before a whole group of flushes has ended.
     private volatile long endedMs = Long.MIN_VALUE;
@@ -49,8 +53,9 @@ public final class Syncing {
         return partition.log().settings().durability() == LogSettings.Durability.FSYNC;
     }
 
-    /// Syncs what is not on the platter, whatever the settings say.
+    /// Syncs the log's own files, whatever the settings say, and so moves its recovery point.
     public void now() {
+        bypassesJournal = true;
         if (!isIdle()) {
             schedule();
         } else if (capture() instanceof PartitionFlush flush) {
@@ -58,6 +63,29 @@ public final class Syncing {
             askedMs = shard.clock().nowMs();
             state = State.RUNNING;
         }
+    }
+
+    /// As [#now], but together with other partitions at the end of the turn.
+    void bypassJournal() {
+        bypassesJournal = true;
+        schedule();
+    }
+
+    /// Runs `task` when the journal has no entries of the log, so that its bytes may change. The next append can end
+    /// that. It also runs if the partition is gone or its disk has failed.
+    public void leaveJournal(Task task) {
+        if (!partition.log().isJournaled() || partition.isGone() || hasFailed) {
+            task.run();
+            return;
+        }
+        partition.log().leaveJournal();
+        bypassJournal();
+        idle.add(() -> leaveJournal(task));
+    }
+
+    /// Whether the journal is writing the latest appends, which will take about one write of the disk.
+    public boolean isInJournal() {
+        return isInJournal;
     }
 
     /// Runs `task` as soon as no sync is under way, before the next one: files may be renamed then.
@@ -105,6 +133,7 @@ public final class Syncing {
         state = State.IDLE;
         try {
             PartitionFlush flush = capture();
+            isInJournal = flush != null && flush.isJournaled();
             if (flush == null) runIdleTasks();
             else state = State.RUNNING;
             return flush;
@@ -117,7 +146,8 @@ public final class Syncing {
     /// Returns null if the partition is gone, or if all of it is durable, which it is then told at once.
     private PartitionFlush capture() {
         if (partition.isGone()) return null;
-        var flush = new PartitionFlush(partition);
+        var flush = new PartitionFlush(partition, !bypassesJournal);
+        bypassesJournal = false;
         if (!flush.isEmpty()) return flush;
         partition.synced(partition.log().endOffset());
         return null;
@@ -132,6 +162,8 @@ public final class Syncing {
         assert state == State.RUNNING || state == State.RUNNING_BEHIND : state;
         boolean isBehind = state == State.RUNNING_BEHIND;
         state = State.IDLE;
+        isInJournal = false;
+        hasFailed = flush.hasFailed();
         diskResponded();
         shard.guard(partition).run(() -> {
             flush.apply();

@@ -27,7 +27,8 @@ public final class CorruptionRepair implements Scrubber.Remedy {
 
     @Override
     public void mend(Partition partition, Log log, Damage damage, Ended ended) {
-        new Mending(new Driver(partition, log, damage, ended), damage).begin();
+        var driver = new Driver(partition, log, damage, ended);
+        partition.syncing().leaveJournal(driver.task(new Mending(driver, damage)::begin));
     }
 
     @Override

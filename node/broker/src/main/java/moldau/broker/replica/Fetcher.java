@@ -36,6 +36,8 @@ final class Fetcher {
     private static final int LANES = 3;
     /// The last free lane is kept for a partition that is being synced or truncated, but not for a stalled disk.
     private static final int SYNC_WAIT_MS_MAX = 50;
+    /// A fetch waits so long for the journal, so that its partitions stay in their session and need no second fetch.
+    private static final int JOURNAL_WAIT_MS_MAX = 5;
     /// A leader does not respond when its throttle allows more, but only when the fetch has timed out. Meanwhile,
     /// other throttled partitions wait for the lane.
     private static final int THROTTLED_WAIT_MS_MAX = 50;
@@ -64,6 +66,7 @@ final class Fetcher {
     private boolean closed;
     private Loop.Timer timer;
     private long lastLaneKeptUntilMs = NOT_KEPT;
+    private long heldForJournalUntilMs = NOT_KEPT;
 
     Fetcher(Fetchers all, int leader) {
         this.all = all;
@@ -134,6 +137,10 @@ final class Fetcher {
         timer = null;
         long nowMs = clock.nowMs();
         if (Checks.ALL) checkSkipped(nowMs);
+        if (waitsForJournal(nowMs)) {
+            timer = loop.at(Clock.nanosPast(heldForJournalUntilMs), guard.task(this::wake));
+            return;
+        }
         gatherDue(lane, nowMs);
         long resumesMs = Long.MAX_VALUE;
         boolean isOneSyncing = false;
@@ -158,6 +165,17 @@ final class Fetcher {
         if (resumesMs != Long.MAX_VALUE) {
             timer = loop.at(Clock.nanosPast(resumesMs), guard.task(this::wake));
         }
+    }
+
+    private boolean waitsForJournal(long nowMs) {
+        boolean isOneInJournal = false;
+        for (Followed each : due) isOneInJournal |= !each.isFetching() && each.partition.syncing().isInJournal();
+        if (!isOneInJournal) {
+            heldForJournalUntilMs = NOT_KEPT;
+            return false;
+        }
+        if (heldForJournalUntilMs == NOT_KEPT) heldForJournalUntilMs = nowMs + JOURNAL_WAIT_MS_MAX;
+        return nowMs < heldForJournalUntilMs;
     }
 
     /// @param lane the one that fetches next, and takes over the partitions of other free lanes; null if all are busy

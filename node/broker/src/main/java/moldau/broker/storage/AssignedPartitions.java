@@ -456,7 +456,7 @@ public final class AssignedPartitions {
             partition.noteAgreed(now.leaderEpoch());
         }
         long countedEnd = log.epochNote().awaitsFlush() ? log.highWatermark() : log.endOffset();
-        var start = new Leading.Start(now.leaderEpoch(), log.endOffset(), Math.min(log.recoveryPoint(), countedEnd),
+        var start = new Leading.Start(now.leaderEpoch(), log.endOffset(), Math.min(log.durableEnd(), countedEnd),
                 log.highWatermark());
         partition.lead(new Leading(start, replicas, of.durability(), nowMs));
         listener.leads(partition);

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import moldau.base.Disk;
 import moldau.base.LogDir;
+import moldau.base.SyncBatch;
 import moldau.base.Work;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
@@ -23,8 +23,6 @@ import moldau.wire.Errors;
 public final class LogCloser {
     /// Few enough that many jobs wait for the disk side by side, whose journal takes them together.
     private static final int FLUSHES_PER_JOB = 32;
-    /// From so many logs on one sync of the whole file system is cheaper than one for each.
-    private static final int TOGETHER_MIN = 256;
 
     private final List<DataDirectory> directories;
     private final Consumer<List<Closed>> done;
@@ -97,7 +95,7 @@ public final class LogCloser {
 
     /// Few are synced one by one, which bothers nobody else on the file system; many together.
     private static void flush(Shard shard, Disk disk, List<Flush> all, Flushed flushed) {
-        boolean together = all.size() >= TOGETHER_MIN && disk.canSyncAll();
+        boolean together = all.size() >= SyncBatch.WHOLE_DISK_FILES_MIN && disk.canSyncAll();
         boolean[] failed = {false};
         int[] missing = {(all.size() + FLUSHES_PER_JOB - 1) / FLUSHES_PER_JOB};
         for (int i = 0; i < all.size(); i += FLUSHES_PER_JOB) {
@@ -148,12 +146,16 @@ public final class LogCloser {
         }
     }
 
+    /// Whether every log of the directory is closed and flushed.
+    public static boolean isClean(DataDirectory directory, List<Closed> closed) {
+        return !directory.needsRecovery()
+                && closed.stream().allMatch(each -> each.clean() || !each.directory().equals(directory.disk().dir()));
+    }
+
     /// Writes all checkpoints and the markers of directories of which every log is clean. Blocks.
     public static void mark(List<DataDirectory> directories, List<Closed> closed, long brokerEpoch) {
-        var dirty = new TreeSet<LogDir>();
-        for (Closed each : closed) if (!each.clean()) dirty.add(each.directory());
         for (DataDirectory directory : directories) {
-            if (dirty.contains(directory.disk().dir()) || directory.needsRecovery()) continue;
+            if (!isClean(directory, closed)) continue;
             Map<TopicPartition, Long> ends = directory.noted().ofUnopened(Logs.Checkpoint.RECOVERY_POINT);
             Map<TopicPartition, Long> starts = directory.noted().ofUnopened(Logs.Checkpoint.LOG_START);
             Map<TopicPartition, Long> highWatermarks = directory.noted().ofUnopened(Logs.Checkpoint.HIGH_WATERMARK);

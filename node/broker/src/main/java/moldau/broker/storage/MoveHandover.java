@@ -107,7 +107,7 @@ final class MoveHandover {
     void synced(LogMove move) {
         if (move.phase != LogMove.Phase.TWIN || moves.isStopped() || !move.isStartStored) return;
         Log log = move.partition.log();
-        boolean asSafe = move.copy.recoveryPoint() >= log.recoveryPoint() && move.copy.isSettled();
+        boolean asSafe = move.copy.recoveryPoint() >= log.durableEnd() && move.copy.isSettled();
         if (asSafe) move.partition.syncing().whenIdle(() -> leaveIfCovered(move));
         // A twin is flushed only with its log, which may never be written to again.
         else if (move.copy.isFlushOwed()) retreat(move, moves.copying()::pause);

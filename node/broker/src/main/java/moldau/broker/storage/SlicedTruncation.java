@@ -44,6 +44,8 @@ final class SlicedTruncation {
         if (partition.isGone() || assigned.isStopped()) return;
         if (!isWanted()) {
             if (hasShortened) restoreProducers();
+        } else if (offset < partition.log().endOffset() && partition.log().isJournaled()) {
+            partition.syncing().leaveJournal(() -> shard.loop().insist(nextStep()));
         } else if (partition.log().shortenTowards(offset) instanceof Removal removal) {
             shortened(removal);
         } else if (neededRead() instanceof LogRead read) {

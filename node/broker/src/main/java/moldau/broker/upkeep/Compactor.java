@@ -310,11 +310,12 @@ final class Compactor {
         return 0;
     }
 
-    /// A segment that was just closed is compacted only when its snapshot of producers is durable. The next regular
-    /// look may be far away, so the log is flushed now, and looked at again after that.
+    /// A segment that was just closed is compacted only when its snapshot of producers is durable, and the journal is done
+    /// with it. The next regular look may be far away, so the log is flushed now, and looked at again after that.
     private double ratioOrFlush(Partition of) {
         double ratio = of.log().dirtRatio(shard.wallMs());
-        if (ratio > 0 || !of.log().awaitsSnapshot() || !flushing.add(of)) return ratio;
+        boolean awaitsFlush = of.log().awaitsSnapshot() || of.log().hasJournaledClosedSegment();
+        if (ratio > 0 || !awaitsFlush || !flushing.add(of)) return ratio;
         of.sync();
         of.syncing().whenIdle(() -> shard.loop().insist(guard.task(() -> {
             flushing.remove(of);

@@ -1,0 +1,217 @@
+package moldau.log.journal;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The rules for the files of a journal: which one takes the next block, when another is made, and when full ones are
+/// free again. It does no I/O.
+///
+/// ```text
+///   made ──► OPEN ◄──► WRITING ──► FULL ──► RELEASING
+///              ▲                                │
+///              └── a round has synced all segments that had entries when it began
+/// ```
+///
+/// A round syncs those segments in batches, and keeps step with the writes, so that it never takes the disk for long.
+final class Space {
+    static final int FILES_MAX = 32;
+    /// A round begins when the full files have a 32nd of a file for each segment, but between so many files.
+    private static final int SEGMENTS_PER_FILE = 32;
+    private static final int ROUND_FILES_MIN = 2;
+    private static final int ROUND_FILES_MAX = FILES_MAX / 2;
+    /// On ext4, every lone sync commits all changed inodes, and a batch shares that.
+    private static final int BATCH_SEGMENTS_MAX = 32;
+    /// After the disk had no room for a file, so many entries are refused before the next attempt.
+    private static final int REFUSALS_PER_ATTEMPT = 1024;
+
+    private final int fileBytes;
+    /// The one that was written last comes first, so that one file after the other fills.
+    private final Deque<Slot> open = new ArrayDeque<>();
+    private final List<Slot> full = new ArrayList<>();
+    private int files;
+    private int writing;
+    private long roomBytes;
+    private boolean isMaking;
+    private int refusalsUntilAttempt;
+    /// The bytes that each segment has got since the last round began.
+    private Map<Key, long[]> unsynced = new LinkedHashMap<>();
+    /// Null between rounds.
+    private Round round;
+
+    private enum State { OPEN, WRITING, FULL, RELEASING }
+
+    /// One file.
+    static final class Slot {
+        final int number;
+        private int position;
+        private State state = State.OPEN;
+
+        private Slot(int number) {
+            this.number = number;
+        }
+
+        int position() {
+            return position;
+        }
+
+        private void change(State from, State to) {
+            assert state == from : "file " + number + " is " + state + ", and would become " + to;
+            state = to;
+        }
+    }
+
+    private static final class Round {
+        final List<Slot> files;
+        final Deque<Map.Entry<Key, long[]>> waiting;
+        final Set<Key> segments;
+        long writtenBytes;
+        boolean isSyncing;
+
+        Round(List<Slot> files, Map<Key, long[]> unsynced) {
+            this.files = files;
+            this.waiting = new ArrayDeque<>(unsynced.entrySet());
+            this.segments = unsynced.keySet();
+        }
+    }
+
+    Space(int fileBytes) {
+        this.fileBytes = fileBytes;
+    }
+
+    /// Lends a file to a writer.
+    ///
+    /// @return null if none has room for `bytes`
+    Slot take(int bytes) {
+        assert bytes <= fileBytes : bytes;
+        while (open.poll() instanceof Slot slot) {
+            slot.change(State.OPEN, State.WRITING);
+            writing++;
+            if (roomIn(slot) >= bytes) return slot;
+            giveUp(slot);
+        }
+        return null;
+    }
+
+    int roomIn(Slot slot) {
+        return fileBytes - slot.position;
+    }
+
+    /// Whether a file is lent, and may come back with room.
+    boolean isBeingWritten() {
+        return writing > 0;
+    }
+
+    /// Takes a file back, to which a block with these entries was written.
+    void wrote(Slot slot, int blockBytes, List<Entry> entries) {
+        assert blockBytes % Block.PAGE_BYTES == 0 && blockBytes <= roomIn(slot) : blockBytes;
+        for (Entry each : entries) unsynced.computeIfAbsent(each.key, _ -> new long[1])[0] += each.bytes.bytes();
+        slot.position += blockBytes;
+        roomBytes -= blockBytes;
+        if (round != null) round.writtenBytes += blockBytes;
+        if (roomIn(slot) == 0) {
+            giveUp(slot);
+        } else {
+            slot.change(State.WRITING, State.OPEN);
+            writing--;
+            open.addFirst(slot);
+        }
+    }
+
+    /// Takes a file back that takes no more.
+    void giveUp(Slot slot) {
+        slot.change(State.WRITING, State.FULL);
+        writing--;
+        roomBytes -= roomIn(slot);
+        full.add(slot);
+    }
+
+    void refused(int entries) {
+        refusalsUntilAttempt = Math.max(0, refusalsUntilAttempt - entries);
+    }
+
+    private boolean isShortOfRoom() {
+        return roomBytes < fileBytes + fileBytes / 2;
+    }
+
+    private boolean mayGrow() {
+        return files < FILES_MAX && refusalsUntilAttempt == 0;
+    }
+
+    /// @return the number of a file that the caller has to make; -1 if none
+    int beginFile() {
+        if (isMaking || !isShortOfRoom() || !mayGrow()) return -1;
+        isMaking = true;
+        return files;
+    }
+
+    /// @param isMade false if the disk has no room for it
+    void endFile(boolean isMade) {
+        assert isMaking;
+        isMaking = false;
+        if (isMade) free(new Slot(files++));
+        else refusalsUntilAttempt = REFUSALS_PER_ATTEMPT;
+    }
+
+    private void free(Slot slot) {
+        slot.position = 0;
+        roomBytes += fileBytes;
+        open.addLast(slot);
+    }
+
+    /// @return the segments that the caller has to sync now, perhaps none; null if no batch is due
+    List<Key> beginBatch() {
+        boolean isUrgent = isShortOfRoom() && !mayGrow();
+        if (round == null && !full.isEmpty() && (isUrgent || full.size() >= filesPerRound())) beginRound();
+        if (round == null || round.isSyncing || !isUrgent && isAhead()) return null;
+        round.isSyncing = true;
+        var batch = new ArrayList<Key>();
+        for (long bytes = 0; !round.waiting.isEmpty() && batch.size() < BATCH_SEGMENTS_MAX && bytes < fileBytes / 2; ) {
+            Map.Entry<Key, long[]> next = round.waiting.remove();
+            batch.add(next.getKey());
+            bytes += next.getValue()[0];
+        }
+        return batch;
+    }
+
+    private int filesPerRound() {
+        return Math.clamp(unsynced.size() / SEGMENTS_PER_FILE, ROUND_FILES_MIN, ROUND_FILES_MAX);
+    }
+
+    private void beginRound() {
+        round = new Round(List.copyOf(full), unsynced);
+        full.forEach(each -> each.change(State.FULL, State.RELEASING));
+        full.clear();
+        unsynced = new LinkedHashMap<>();
+    }
+
+    /// A round is to end when half as much has been written as it frees.
+    private boolean isAhead() {
+        long synced = round.segments.size() - round.waiting.size();
+        return synced * round.files.size() * fileBytes > 2 * round.writtenBytes * round.segments.size();
+    }
+
+    /// The segments of the batch are synced.
+    void endBatch() {
+        assert round != null && round.isSyncing;
+        round.isSyncing = false;
+        if (!round.waiting.isEmpty()) return;
+        round.files.stream().sorted(Comparator.comparingInt(each -> each.number)).forEach(each -> {
+            each.change(State.RELEASING, State.OPEN);
+            free(each);
+        });
+        round = null;
+    }
+
+    /// The segments whose entries may still be needed.
+    List<Key> unreleased() {
+        var keys = new ArrayList<>(unsynced.keySet());
+        if (round != null) keys.addAll(round.segments);
+        return keys;
+    }
+}
