@@ -263,6 +263,16 @@ sections:
         since: 1.0.0
         purpose: Up to five empty files, which the next roll renames so that it need not create any.
         apache: It deletes the files at its start.
+      - names: [moldau-journal-<number>]
+        since: 2.0.0
+        purpose: >-
+          The [journal](storage.md#the-journal) of a log directory, with acknowledged bytes that their segments may lack after a power
+          failure. A clean stop deletes it.
+        apache: It ignores the files. After a power failure, start and stop Moldau once first.
+      - names: [<partition>/moldau-key-<offset>-<id>.deleted]
+        since: 2.0.0
+        purpose: An empty file that ties entries of the journal to the segment at that offset. Without it they are not replayed.
+        apache: It deletes the file at its start.
       - names: [<partition>/moldau-lost-<offset>-<end>.deleted]
         since: 0.8.0
         purpose: The replica has given up the records of these offsets, so a retry of them is no duplicate.

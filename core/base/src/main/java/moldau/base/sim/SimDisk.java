@@ -129,6 +129,11 @@ public final class SimDisk implements Disk {
         return tree.find(path) instanceof Inode inode ? inode.platter.read(position, into) : 0;
     }
 
+    /// Whether a power failure would leave the file's name in its directory.
+    public boolean isNameDurable(Path path) {
+        return tree.find(path.parent()) instanceof Folder folder && folder.platter.containsKey(path.name());
+    }
+
     @Override
     public void rename(Path from, Path to) {
         charge(from, 0);

@@ -95,6 +95,11 @@ final class DiskHarm {
                 for (SimDisk each : lost(fault, machine)) old.add(old(fault, each));
                 aftermath.after(fault, () -> bringBack(old, machine));
             }
+            case SPOIL_JOURNAL -> {
+                var chance = new Chance(stage.plan().seed(), "journal", fault.number());
+                var harm = machine.look(() -> new JournalHarm(disk(fault, machine), chance));
+                aftermath.after(fault, () -> spoil(harm, machine));
+            }
             default -> throw new AssertionError(fault.kind());
         }
         return true;
@@ -156,6 +161,13 @@ final class DiskHarm {
         stage.reached().saw("an old disk came back");
         machine.cutPower();
         for (SimDisk each : old) machine.host().replace(each);
+        machine.revive();
+    }
+
+    private void spoil(JournalHarm harm, Machine machine) {
+        if (!machine.disks().contains(harm.disk()) || !budget.mayLoseDisk(machine)) return;
+        machine.cutPower();
+        if (machine.look(harm::happen)) stage.reached().saw("a journal was spoilt");
         machine.revive();
     }
 

@@ -55,6 +55,8 @@ public enum FaultKind {
     LOSE_DISK("F42", 1, On.MACHINE),
     /// A disk is as it was a while before, when its machine comes back.
     OLD_DISK("F43", 1, On.MACHINE),
+    /// Blocks of a journal are torn, lost or older, when its machine comes back. See [JournalHarm].
+    SPOIL_JOURNAL("F149", 2, On.MACHINE),
     /// What a machine asks of its disks takes seconds; it goes on with what needs none.
     STALL_DISK("F38", 4, On.MACHINE),
     /// Reads of a disk fail; what fails is left alone until its process is started again.
@@ -179,7 +181,7 @@ public enum FaultKind {
     COPY_DISKS("F148", 1, On.CLUSTER);
 
     /// What is drawn for [Profile.Shape#isChanging] clusters only, with draws of its own.
-    static final List<FaultKind> CHANGES = List.of(RECREATE, REASSIGN, MOVE, LOSE_DISK, OLD_DISK);
+    static final List<FaultKind> CHANGES = List.of(RECREATE, REASSIGN, MOVE, LOSE_DISK, OLD_DISK, SPOIL_JOURNAL);
 
     /// What ails disks, in a third of the seeds, with draws of its own, too.
     static final List<FaultKind> SICKNESSES = List.of(STALL_DISK, FAIL_READ, FAIL_WRITE, UNPLUG);

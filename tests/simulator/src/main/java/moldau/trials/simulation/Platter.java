@@ -12,7 +12,7 @@ import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 
 /// Finds the batch that an offset is in, in the files of a disk: as they are read now, or what of
-/// them is on the platter. It believes headers, and remembers where it was: it is asked often.
+/// them is on the platter, with the journal replayed. It believes headers, and remembers where it was: it is asked often.
 final class Platter {
     /// Of a batch, up to its last offset.
     private static final int HEAD_BYTES = 27;
@@ -34,6 +34,8 @@ final class Platter {
     private final Uuid topic;
     private final boolean settled;
     private SimDisk disk;
+    /// Null until a search needs it.
+    private JournaledBytes journaled;
     private final Map<Path, Place> last = new HashMap<>();
     private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
 
@@ -68,6 +70,7 @@ final class Platter {
     private long find(long offset) {
         Machine.Home home = machine.home(partition, topic);
         disk = home.disk();
+        journaled = null;
         Path segment = null;
         boolean any = false;
         boolean isBeforeOthers = false;
@@ -124,7 +127,14 @@ final class Platter {
     private boolean head(Path segment, Disk.File file, int at) {
         head.clear();
         int read = settled ? disk.readPlatter(segment, at, head) : file.read(at, head);
-        return read == HEAD_BYTES && head.getInt(LENGTH_AT) > HEAD_BYTES - BEFORE_LENGTH;
+        if (read == HEAD_BYTES && hasLength()) return true;
+        if (!settled) return false;
+        if (journaled == null) journaled = JournaledBytes.of(disk, segment);
+        return journaled.read(at, head.clear()) && hasLength();
+    }
+
+    private boolean hasLength() {
+        return head.getInt(LENGTH_AT) > HEAD_BYTES - BEFORE_LENGTH;
     }
 
     private long identity() {
