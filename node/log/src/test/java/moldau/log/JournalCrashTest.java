@@ -23,14 +23,16 @@ class JournalCrashTest {
 
     private final JournaledLog node = new JournaledLog(1);
     private final List<String> values = new ArrayList<>();
+    /// The log before a truncation that is not flushed yet.
+    private List<String> beforeCut = List.of();
     private final ByteArrayOutputStream allBlocks = new ByteArrayOutputStream();
     private CrashPoints points;
     private int acknowledged;
     private int written;
 
-    /// @param longest the log of which a crash leaves a beginning
+    /// @param histories the logs of which a crash may leave a beginning
     /// @param blocks the files of the journal, at each moment until now
-    private record Promise(List<String> acknowledged, List<String> longest, byte[] blocks) {}
+    private record Promise(List<String> acknowledged, List<List<String>> histories, byte[] blocks) {}
 
     @Test
     void writesBesideRoundsThatFreeTheJournal() {
@@ -49,6 +51,25 @@ class JournalCrashTest {
         assertTrue(write());
         assertTrue(write());
         truncate(4);
+        assertTrue(write());
+        checkEveryCrash();
+    }
+
+    @Test
+    void aNewLeaderAppendsBeforeItsTruncationIsFlushed() {
+        begin();
+        for (int i = 0; i < 2; i++) assertTrue(write());
+        cut(3);
+        for (int i = 0; i < 3; i++) append();
+        makeDurable();
+        checkEveryCrash();
+    }
+
+    @Test
+    void anotherKeyWithoutATruncation() {
+        begin();
+        assertTrue(write());
+        node.leaveJournal();
         assertTrue(write());
         checkEveryCrash();
     }
@@ -98,23 +119,38 @@ class JournalCrashTest {
 
     /// @return whether the journal has taken it
     private boolean write() {
+        append();
+        return makeDurable();
+    }
+
+    private void append() {
         values.add("%04d".formatted(written++));
         promise();
         Written.append(node.log, values.getLast());
+    }
+
+    private boolean makeDurable() {
         boolean isJournaled = node.makeDurable();
         acknowledged = values.size();
+        beforeCut = List.of();
         promise();
+        // The crash points take only the latest writes of a file.
+        assertEquals(values, Written.values(JournaledLog.recovered(node.withoutPower())));
         return isJournaled;
     }
 
     private void truncate(int end) {
+        cut(end);
+        makeDurable();
+    }
+
+    private void cut(int end) {
         node.leaveJournal();
         acknowledged = end;
-        promise();
-        node.log.truncateTo(end, Written.NOW);
-        node.flush();
+        beforeCut = List.copyOf(values);
         values.subList(end, values.size()).clear();
         promise();
+        node.log.truncateTo(end, Written.NOW);
     }
 
     private void promise() {
@@ -124,9 +160,10 @@ class JournalCrashTest {
             if (bytes.getInt(0) != 0) allBlocks.writeBytes(bytes.array());
         }
         // The latest blocks are enough, and keep the test quick.
-        byte[] all = allBlocks.toByteArray();
-        byte[] blocks = Arrays.copyOfRange(all, Math.max(0, all.length - (256 << 10)), all.length);
-        points.promise(new Promise(List.copyOf(values.subList(0, acknowledged)), List.copyOf(values), blocks));
+        byte[] ever = allBlocks.toByteArray();
+        byte[] blocks = Arrays.copyOfRange(ever, Math.max(0, ever.length - (256 << 10)), ever.length);
+        List<String> all = List.copyOf(values);
+        points.promise(new Promise(all.subList(0, acknowledged), List.of(beforeCut, all), blocks));
     }
 
     private void checkEveryCrash() {
@@ -153,7 +190,8 @@ class JournalCrashTest {
     }
 
     private static void checkHasExisted(List<String> found, Promise promised) {
-        assertTrue(startsWith(promised.longest, found), found + " is no beginning of " + promised.longest);
+        assertTrue(promised.histories.stream().anyMatch(each -> startsWith(each, found)),
+                found + " is no beginning of " + promised.histories);
     }
 
     private static boolean startsWith(List<String> all, List<String> start) {

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.base.sim.SimDisk;
@@ -40,20 +39,6 @@ class JournalTest {
         return disk.list(LogName.live(Written.PARTITION)).stream().filter(each -> Key.of(each) != null).toList();
     }
 
-    /// A power failure that takes all of the segment that was not synced.
-    private SimDisk withoutPower(Path directory) {
-        SimDisk disk = node.disk.copy();
-        Path segment = SegmentFiles.path(directory, 0, SegmentFiles.LOG);
-        try (Disk.File file = disk.open(segment, Disk.Mode.WRITE)) {
-            file.truncate(node.disk.readPlatter(segment, 0, ByteBuffer.allocate(1 << 20)));
-        }
-        return disk;
-    }
-
-    private SimDisk withoutPower() {
-        return withoutPower(node.log.directory());
-    }
-
     @Test
     void aSmallWriteTakesOneSyncAndMovesNoRecoveryPoint() {
         long before = node.disk.syncs();
@@ -62,7 +47,7 @@ class JournalTest {
 
         assertEquals(1, node.disk.syncs() - before);
         assertEquals(2, node.log.recoveryPoint());
-        assertEquals(List.of("warm", "warm", "a"), Written.values(JournaledLog.recovered(withoutPower())));
+        assertEquals(List.of("warm", "warm", "a"), Written.values(JournaledLog.recovered(node.withoutPower())));
     }
 
     @Test
@@ -71,7 +56,7 @@ class JournalTest {
         assertEquals(3, node.log.recoveryPoint());
         assertTrue(write("a"));
 
-        assertEquals(4, JournaledLog.recovered(withoutPower()).endOffset());
+        assertEquals(4, JournaledLog.recovered(node.withoutPower()).endOffset());
     }
 
     @Test
@@ -81,7 +66,7 @@ class JournalTest {
 
         assertTrue(node.makeDurable());
 
-        Log again = JournaledLog.recovered(withoutPower());
+        Log again = JournaledLog.recovered(node.withoutPower());
         assertEquals(List.of(0, 7), List.of(again.epochAt(1), again.epochAt(2)));
     }
 
@@ -103,7 +88,7 @@ class JournalTest {
     @Test
     void aReplayLeavesNeitherJournalNorKeys() {
         write("a");
-        SimDisk disk = withoutPower();
+        SimDisk disk = node.withoutPower();
 
         JournaledLog.recovered(disk);
 
@@ -114,7 +99,7 @@ class JournalTest {
     @Test
     void whoeverDeletesTheKeyVoidsTheEntries() {
         write("a");
-        SimDisk disk = withoutPower();
+        SimDisk disk = node.withoutPower();
         assertTrue(keys(disk).getFirst().name().endsWith(".deleted"));
         keys(disk).forEach(disk::delete);
 
@@ -124,7 +109,7 @@ class JournalTest {
     @Test
     void aReplayWithoutRoomKeepsTheJournal() {
         write("a");
-        SimDisk disk = withoutPower();
+        SimDisk disk = node.withoutPower();
         disk.ills().sizeBytes(0);
 
         assertEquals(DiskFault.Kind.FULL, assertThrows(DiskFault.class, () -> JournaledLog.recovered(disk)).kind());
@@ -154,7 +139,7 @@ class JournalTest {
         for (int i = 0; i < 40; i++) assertTrue(write("a"), "write " + i);
 
         assertEquals(files, JournalFiles.in(node.disk).size());
-        assertEquals(42, JournaledLog.recovered(withoutPower()).endOffset());
+        assertEquals(42, JournaledLog.recovered(node.withoutPower()).endOffset());
     }
 
     @Test

@@ -3,9 +3,12 @@ package moldau.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Disk;
 import moldau.base.LogDir;
+import moldau.base.Path;
 import moldau.base.sim.SimDisk;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
@@ -77,6 +80,16 @@ final class JournaledLog {
         if (!log.isJournaled()) return;
         log.leaveJournal();
         flush();
+    }
+
+    /// The disk after a power failure that takes all of the active segment that was not synced.
+    SimDisk withoutPower() {
+        SimDisk copy = disk.copy();
+        Path segment = log.segments.active().log.path;
+        try (Disk.File file = copy.open(segment, Disk.Mode.WRITE)) {
+            file.truncate(disk.readPlatter(segment, 0, ByteBuffer.allocate((int) file.size())));
+        }
+        return copy;
     }
 
     void stopCleanlyAndStart() {
