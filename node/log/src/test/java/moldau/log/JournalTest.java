@@ -1,5 +1,6 @@
 package moldau.log;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -140,6 +141,21 @@ class JournalTest {
 
         assertEquals(files, JournalFiles.in(node.disk).size());
         assertEquals(42, JournaledLog.recovered(node.withoutPower()).endOffset());
+    }
+
+    @Test
+    void noCopyOfARecordStaysInAQuietJournal() {
+        for (int i = 0; i < 10; i++) assertTrue(write("secret"));
+
+        node.waitSeconds(2);
+
+        for (Path each : JournalFiles.in(node.disk)) {
+            ByteBuffer bytes = ByteBuffer.allocate(node.disk.journalFileBytes());
+            node.disk.readPlatter(each, 0, bytes);
+            assertArrayEquals(new byte[bytes.capacity()], bytes.array(), each.name());
+        }
+        assertTrue(write("a"));
+        assertEquals(13, JournaledLog.recovered(node.withoutPower()).endOffset());
     }
 
     @Test

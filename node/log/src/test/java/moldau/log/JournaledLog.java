@@ -57,9 +57,13 @@ final class JournaledLog {
     Entry write(Entry entry) {
         var isDone = new boolean[1];
         journal.write(List.of(new Journal.Waiting(entry, world.loops().data(0), () -> isDone[0] = true)));
-        universe.run(SECOND);
+        universe.run(SECOND / 100);
         assertTrue(isDone[0]);
         return entry;
+    }
+
+    void waitSeconds(int seconds) {
+        universe.run(seconds * SECOND);
     }
 
     void flush() {

@@ -26,6 +26,7 @@ public final class Journal {
     private static final int BLOCKS_PER_FILE_MIN = 4;
     /// From this share of a file on, which is 128 KiB, a flush of the segment costs less than writing the bytes twice.
     private static final int ENTRIES_PER_FILE_MIN = 32;
+    private static final long TICK_MS = 60_000;
 
     private final Disk disk;
     private final Clock clock;
@@ -44,6 +45,7 @@ public final class Journal {
     private int activeWriters;
     /// Whether a writer has been asked for, and has not looked at the queue yet.
     private boolean isWriterComing;
+    private boolean isTicking;
     private boolean isStopped;
     private volatile DiskFault fault;
 
@@ -86,6 +88,11 @@ public final class Journal {
 
     public synchronized void write(List<Waiting> entries) {
         waiting.addAll(entries);
+        if (!isTicking) {
+            isTicking = true;
+            Loop loop = entries.getFirst().loop;
+            loop.insist(() -> tickLater(loop));
+        }
         if (isWriterComing || activeWriters == WRITERS_MAX) return;
         isWriterComing = true;
         activeWriters++;
@@ -175,15 +182,35 @@ public final class Journal {
         if (number >= 0) {
             inBackground(() -> {
                 boolean isMade = files.make(number);
-                advance(() -> space.endFile(isMade));
+                advance(() -> space.endFile(number, isMade));
             });
         }
+        for (int expired = space.beginDeletion(); expired >= 0; expired = space.beginDeletion()) deleteFile(expired);
         if (space.beginBatch() instanceof List<Key> batch) {
             inBackground(() -> {
                 syncSegments(batch);
                 advance(space::endBatch);
             });
         }
+    }
+
+    private void deleteFile(int number) {
+        inBackground(() -> {
+            files.delete(number);
+            advance(() -> space.endDeletion(number));
+        });
+    }
+
+    /// The small files of a simulated disk age as much faster.
+    private void tickLater(Loop loop) {
+        loop.at(clock.nanosIn(TICK_MS * fileBytes / Disk.JOURNAL_FILE_BYTES_MAX), () -> tick(loop));
+    }
+
+    private synchronized void tick(Loop loop) {
+        isTicking = !isStopped && (space.tick() || activeWriters > 0);
+        if (!isTicking) return;
+        keepRoom();
+        tickLater(loop);
     }
 
     private synchronized void advance(Task change) {

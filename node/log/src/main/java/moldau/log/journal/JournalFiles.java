@@ -2,7 +2,8 @@ package moldau.log.journal;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 import moldau.base.Disk;
 import moldau.base.Path;
@@ -21,7 +22,7 @@ public final class JournalFiles {
     private final Disk disk;
     private final int fileBytes;
     /// They stay open, because Linux tells a failed writeback only to descriptors that were open by then.
-    private final List<Disk.File> files = new CopyOnWriteArrayList<>();
+    private final Map<Integer, Disk.File> files = new ConcurrentSkipListMap<>();
     private final WorkLock making;
     private volatile boolean isClosed;
 
@@ -39,13 +40,12 @@ public final class JournalFiles {
     /// @return false if there is too little room, or the journal is closed
     boolean make(int number) {
         return making.call(() -> {
-            assert number == files.size() : number;
-            if (isClosed || disk.usableBytes() < FREE_SPACE_FACTOR * (number + 1L) * fileBytes) return false;
-            Path path = Path.ROOT.child(PREFIX + number);
+            if (isClosed || disk.usableBytes() < FREE_SPACE_FACTOR * (files.size() + 1L) * fileBytes) return false;
+            Path path = path(number);
             try {
                 fill(path);
                 disk.syncDirectory(Path.ROOT);
-                files.add(disk.open(path, Disk.Mode.WRITE));
+                files.put(number, disk.open(path, Disk.Mode.WRITE));
                 if (isClosed) close();
                 return true;
             } catch (DiskFault fault) {
@@ -53,6 +53,19 @@ public final class JournalFiles {
                 disk.delete(path);
                 return false;
             }
+        });
+    }
+
+    private static Path path(int number) {
+        return Path.ROOT.child(PREFIX + number);
+    }
+
+    /// The directory needs no sync, because a file that comes back has only true entries.
+    void delete(int number) {
+        making.run(() -> {
+            if (isClosed) return;
+            files.remove(number).close();
+            disk.delete(path(number));
         });
     }
 
@@ -83,7 +96,7 @@ public final class JournalFiles {
     /// Does not block.
     void close() {
         isClosed = true;
-        files.forEach(Disk.File::close);
+        files.values().forEach(Disk.File::close);
     }
 
     /// Waits for a file that is being made, so that none is left.

@@ -2,23 +2,25 @@ package moldau.log.journal;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// The rules for the files of a journal: which one takes the next block, when another is made, and when full ones are
 /// free again. It does no I/O.
 ///
 /// ```text
-///   made ──► OPEN ◄──► WRITING ──► FULL ──► RELEASING
+///   made ──► OPEN ◄──► WRITING ──► FULL ──► RELEASING ──► EXPIRED ──► deleted
 ///              ▲                                │
 ///              └── a round has synced all segments that had entries when it began
 /// ```
 ///
 /// A round syncs those segments in batches, and keeps step with the writes, so that it never takes the disk for long.
+/// A file expires a few ticks after its first block, because it has copies of records that users may have deleted.
 final class Space {
     static final int FILES_MAX = 32;
     /// A round begins when the full files have a 32nd of a file for each segment, but between so many files.
@@ -29,12 +31,16 @@ final class Space {
     private static final int BATCH_SEGMENTS_MAX = 32;
     /// After the disk had no room for a file, so many entries are refused before the next attempt.
     private static final int REFUSALS_PER_ATTEMPT = 1024;
+    /// At this age a file takes no more blocks. One tick later, its round waits no longer.
+    private static final int EXPIRY_TICKS = 4;
 
     private final int fileBytes;
     /// The one that was written last comes first, so that one file after the other fills.
     private final Deque<Slot> open = new ArrayDeque<>();
     private final List<Slot> full = new ArrayList<>();
-    private int files;
+    private final Deque<Slot> expired = new ArrayDeque<>();
+    /// All that exist, by their numbers.
+    private final Map<Integer, Slot> files = new TreeMap<>();
     private int writing;
     private long roomBytes;
     private boolean isMaking;
@@ -44,13 +50,15 @@ final class Space {
     /// Null between rounds.
     private Round round;
 
-    private enum State { OPEN, WRITING, FULL, RELEASING }
+    private enum State { OPEN, WRITING, FULL, RELEASING, EXPIRED }
 
     /// One file.
     static final class Slot {
         final int number;
         private int position;
         private State state = State.OPEN;
+        private boolean isWritten;
+        private int ticks;
 
         private Slot(int number) {
             this.number = number;
@@ -112,6 +120,7 @@ final class Space {
         assert blockBytes % Block.PAGE_BYTES == 0 && blockBytes <= roomIn(slot) : blockBytes;
         for (Entry each : entries) unsynced.computeIfAbsent(each.key, _ -> new long[1])[0] += each.bytes.bytes();
         slot.position += blockBytes;
+        slot.isWritten = true;
         roomBytes -= blockBytes;
         if (round != null) round.writtenBytes += blockBytes;
         if (roomIn(slot) == 0) {
@@ -125,10 +134,36 @@ final class Space {
 
     /// Takes a file back that takes no more.
     void giveUp(Slot slot) {
-        slot.change(State.WRITING, State.FULL);
         writing--;
+        slot.isWritten = true;
+        close(slot, State.WRITING);
+    }
+
+    private void close(Slot slot, State from) {
+        slot.change(from, State.FULL);
         roomBytes -= roomIn(slot);
         full.add(slot);
+    }
+
+    /// Lets time pass.
+    ///
+    /// @return whether a file has blocks, and so needs more ticks
+    boolean tick() {
+        for (Slot each : files.values()) {
+            if (each.isWritten && ++each.ticks >= EXPIRY_TICKS && open.remove(each)) close(each, State.OPEN);
+        }
+        return files.values().stream().anyMatch(each -> each.isWritten);
+    }
+
+    /// @return the number of a file that the caller has to delete; -1 if none
+    int beginDeletion() {
+        return expired.isEmpty() ? -1 : expired.remove().number;
+    }
+
+    void endDeletion(int number) {
+        Slot deleted = files.remove(number);
+        assert deleted.state == State.EXPIRED : deleted.state;
+        refusalsUntilAttempt = 0;
     }
 
     void refused(int entries) {
@@ -140,21 +175,21 @@ final class Space {
     }
 
     private boolean mayGrow() {
-        return files < FILES_MAX && refusalsUntilAttempt == 0;
+        return files.size() < FILES_MAX && refusalsUntilAttempt == 0;
     }
 
     /// @return the number of a file that the caller has to make; -1 if none
     int beginFile() {
         if (isMaking || !isShortOfRoom() || !mayGrow()) return -1;
         isMaking = true;
-        return files;
+        return IntStream.range(0, FILES_MAX).filter(each -> !files.containsKey(each)).findFirst().orElseThrow();
     }
 
     /// @param isMade false if the disk has no room for it
-    void endFile(boolean isMade) {
-        assert isMaking;
+    void endFile(int number, boolean isMade) {
+        assert isMaking && !files.containsKey(number) : number;
         isMaking = false;
-        if (isMade) free(new Slot(files++));
+        if (isMade) free(files.computeIfAbsent(number, Slot::new));
         else refusalsUntilAttempt = REFUSALS_PER_ATTEMPT;
     }
 
@@ -166,7 +201,7 @@ final class Space {
 
     /// @return the segments that the caller has to sync now, perhaps none; null if no batch is due
     List<Key> beginBatch() {
-        boolean isUrgent = isShortOfRoom() && !mayGrow();
+        boolean isUrgent = isShortOfRoom() && !mayGrow() || isOverdue(full) || round != null && isOverdue(round.files);
         if (round == null && !full.isEmpty() && (isUrgent || full.size() >= filesPerRound())) beginRound();
         if (round == null || round.isSyncing || !isUrgent && isAhead()) return null;
         round.isSyncing = true;
@@ -177,6 +212,11 @@ final class Space {
             bytes += next.getValue()[0];
         }
         return batch;
+    }
+
+    private static boolean isOverdue(List<Slot> slots) {
+        for (Slot each : slots) if (each.ticks > EXPIRY_TICKS) return true;
+        return false;
     }
 
     private int filesPerRound() {
@@ -201,10 +241,11 @@ final class Space {
         assert round != null && round.isSyncing;
         round.isSyncing = false;
         if (!round.waiting.isEmpty()) return;
-        round.files.stream().sorted(Comparator.comparingInt(each -> each.number)).forEach(each -> {
-            each.change(State.RELEASING, State.OPEN);
-            free(each);
-        });
+        for (Slot each : round.files) {
+            each.change(State.RELEASING, each.ticks >= EXPIRY_TICKS ? State.EXPIRED : State.OPEN);
+            if (each.state == State.OPEN) free(each);
+            else expired.add(each);
+        }
         round = null;
     }
 

@@ -31,7 +31,7 @@ class SpaceTest {
 
     private int makeFiles() {
         int made = 0;
-        for (; space.beginFile() >= 0; made++) space.endFile(true);
+        for (int number; (number = space.beginFile()) >= 0; made++) space.endFile(number, true);
         return made;
     }
 
@@ -46,7 +46,7 @@ class SpaceTest {
     @Test
     void aDiskWithoutRoomIsAskedAgainOnlyAfterManyRefusals() {
         assertEquals(0, space.beginFile());
-        space.endFile(false);
+        space.endFile(0, false);
 
         space.refused(1_023);
         assertEquals(-1, space.beginFile());
