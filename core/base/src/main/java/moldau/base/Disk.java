@@ -132,7 +132,8 @@ public interface Disk {
         /// goes offline (I12).
         void sync();
 
-        /// Begins to write back what a [#sync] would, and does not wait for it. It is a hint, and makes nothing durable.
+        /// Begins to write back what a [#sync] would, and does not wait for it. It is a hint, and makes nothing
+        /// durable.
         default void startSync() {}
 
         /// As [#sync], for a thread that does not own the file, so that the owner may close it at any moment.

@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
 /// nothing, and what they say of its former life.
 final class Home {
     private static final Logger LOG = LoggerFactory.getLogger(Home.class);
+    private static final String NO_ROOM_FOR_REPLAY = ". Its journal has acknowledged records that must be written back"
+            + " first.\n  to do: free 200 MB on that disk and start again. Do not delete the files moldau-journal-N";
 
     private final String clusterId;
     /// `log.dirs`, which need not include the directory of the metadata log.
@@ -98,9 +100,7 @@ final class Home {
             return DataDirectory.of(ready.id(), ready.disk(), logs, logs.takeInventory());
         } catch (DiskFault fault) {
             boolean isFull = fault.kind() == DiskFault.Kind.FULL;
-            String why = !isFull ? fault.getMessage() : fault.getMessage() + ". Its journal has acknowledged records that"
-                    + " must be written back first.\n  to do: free 200 MB on that disk and start again. Do not delete"
-                    + " the files moldau-journal-N";
+            String why = fault.getMessage() + (isFull ? NO_ROOM_FOR_REPLAY : "");
             if (hasMetadata) throw isFull ? new DirectoryRefused(why) : fault;
             LOG.error("Log directory {} is offline: {}", ready.disk().dir(), why);
             ready.disk().unlock();

@@ -14,7 +14,8 @@ import moldau.log.journal.Key;
 ///         └─ a flush has synced the segments, then made or deleted the file, and then synced the directory
 /// ```
 ///
-/// No byte of a segment changes while the journal may have entries of it, and a key that was given up is never used again.
+/// No byte of a segment changes while the journal may have entries of it, and a key that was given up is never used
+/// again.
 final class Journaling {
     /// The key that takes entries; null if none does.
     private Held current;

@@ -687,7 +687,8 @@ public final class Log {
         return durable.flush(journal::newKey);
     }
 
-    /// How many bytes the journal would have to take for all that is written to be durable; -1 if that needs a [#flush].
+    /// How many bytes the journal would have to take for all that is written to be durable; -1 if that needs a
+    /// [#flush].
     public int bytesForJournal(long nowMs) {
         return durable.bytesForJournal(nowMs);
     }

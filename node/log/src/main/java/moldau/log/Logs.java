@@ -36,8 +36,8 @@ public final class Logs {
         this.disk = disk;
     }
 
-    /// What a start finds, once the journal is replayed. Reads the marker of a clean stop and removes it durably, so that
-    /// the next life is taken for unclean until it says otherwise (KIP-966).
+    /// What a start finds, once the journal is replayed. Reads the marker of a clean stop and removes it durably, so
+    /// that the next life is taken for unclean until it says otherwise (KIP-966).
     ///
     /// A deleted log without a topic id is removed at once. It may have the name of a [KeptLog], and a delayed removal
     /// would then hit the log that the next deletion of its topic keeps there.

@@ -36,8 +36,8 @@ public final class ResumePointWrite {
         runAll(List.of(this));
     }
 
-    /// Runs those of one disk together. The writeback of all their files is started first, with that of the segments, so
-    /// that their syncs and the flushes that follow share the file system's commits. Blocks.
+    /// Runs those of one disk together. The writeback of all their files is started first, with that of the segments,
+    /// so that their syncs and the flushes that follow share the file system's commits. Blocks.
     public static void runAll(List<ResumePointWrite> writes) {
         for (ResumePointWrite each : writes) each.unlessGone(each::write);
         for (ResumePointWrite each : writes) if (each.isWritten) each.unlessGone(each::sync);

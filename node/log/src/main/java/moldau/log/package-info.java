@@ -2,7 +2,8 @@
 /// directory.
 ///
 /// Read [Log] first, then [Segment]; [OpeningTable] tells what a restart does, [Health] what becomes of
-/// rot. Files are those of Apache Kafka 4.x, byte for byte, both ways.
+/// rot, and [Journaling] when the directory's journal may stand in for a flush.
+/// Files are those of Apache Kafka 4.x, byte for byte, both ways.
 ///
 /// Ownership: a [Log] belongs to one loop and is touched there only. What may block is an object
 /// that the loop makes, `Work` runs, and whose outcome the loop gives back: [Flush], [Removal],

@@ -310,8 +310,8 @@ final class Compactor {
         return 0;
     }
 
-    /// A segment that was just closed is compacted only when its snapshot of producers is durable, and the journal is done
-    /// with it. The next regular look may be far away, so the log is flushed now, and looked at again after that.
+    /// A segment that was just closed is compacted only when its snapshot of producers is durable, and the journal is
+    /// done with it. The next regular look may be far away, so the log is flushed now, and looked at again after that.
     private double ratioOrFlush(Partition of) {
         double ratio = of.log().dirtRatio(shard.wallMs());
         boolean awaitsFlush = of.log().awaitsSnapshot() || of.log().hasJournaledClosedSegment();

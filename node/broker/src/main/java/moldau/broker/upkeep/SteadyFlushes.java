@@ -114,7 +114,11 @@ public final class SteadyFlushes {
             missing = writes.size();
             beganMs = shard.clock().nowMs();
             shard.work(directory).run(null, () -> ResumePointWrite.runAll(List.copyOf(writes.values())), shard.loop(),
-                    failure -> writes.forEach((due, write) -> due.shard().loop().insist(() -> flush(due, write, failure))));
+                    this::written);
+        }
+
+        private void written(RuntimeException failure) {
+            writes.forEach((due, write) -> due.shard().loop().insist(() -> flush(due, write, failure)));
         }
 
         private void flush(Due due, ResumePointWrite write, RuntimeException failure) {

@@ -18,8 +18,8 @@ import moldau.base.Work;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 
-/// The journal of one log directory. All event loops hand it their entries, and its writers take whatever waits, without
-/// a timer. No loop copies bytes or waits for the disk. On any thread.
+/// The journal of one log directory. All event loops hand it their entries, and its writers take whatever waits,
+/// without a timer. No loop copies bytes or waits for the disk. On any thread.
 public final class Journal {
     /// While one waits for the disk, the other can begin the next block.
     private static final int WRITERS_MAX = 2;
@@ -151,7 +151,8 @@ public final class Journal {
         long beganNanos = clock.nowNanos();
         try {
             ByteBuffer block = load.buffer != null ? load.buffer : Buffers.unpooled(fileBytes / BLOCKS_PER_FILE_MIN);
-            boolean isStored = Block.encode(entries, block) && files.write(load.slot.number, load.slot.position(), block);
+            boolean isStored =
+                    Block.encode(entries, block) && files.write(load.slot.number, load.slot.position(), block);
             synchronized (this) {
                 if (isStored) space.wrote(load.slot, block.limit(), entries);
                 else space.giveUp(load.slot);

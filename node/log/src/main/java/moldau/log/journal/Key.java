@@ -26,7 +26,8 @@ public final class Key {
     public static Key of(Path file) {
         Matcher name = NAME.matcher(file.name());
         if (!name.matches()) return null;
-        return new Key(file.parent().child(name.group(1) + SEGMENT_SUFFIX), HexFormat.fromHexDigitsToLong(name.group(2)));
+        Path segment = file.parent().child(name.group(1) + SEGMENT_SUFFIX);
+        return new Key(segment, HexFormat.fromHexDigitsToLong(name.group(2)));
     }
 
     /// The segment's file, by the name that its directory had when the key was made.

@@ -12,7 +12,8 @@ import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 
 /// Finds the batch that an offset is in, in the files of a disk: as they are read now, or what of
-/// them is on the platter, with the journal replayed. It believes headers, and remembers where it was: it is asked often.
+/// them is on the platter, with the journal replayed. It believes headers, and remembers where it was: it is asked
+/// often.
 final class Platter {
     /// Of a batch, up to its last offset.
     private static final int HEAD_BYTES = 27;
