@@ -81,7 +81,7 @@ store_doubt_and_restore() { # DIRECTORY
   await 'the doubt is stored' grep -qa DOUBTFUL "$1"/data/__cluster_metadata-0/*.log
 }
 
-# The bytes are the tag 10001.
+# The bytes are the tag 10001. Only 1.0.0 itself writes it for transactions too.
 store_flushed_state() { # DIRECTORY
   moldau topic create orders payments jobs -c moldau.durability=fsync -c retention.ms=-1
   seq 10 | moldau produce orders
@@ -91,7 +91,6 @@ store_flushed_state() { # DIRECTORY
   moldau consume jobs --share workers -n 3
   seq 4 6 | moldau produce jobs
   timeout 180 ./moldau run "$RECIPE/Payer.java" "$ADDRESS"
-  grep -qaP '\x91\x4e' "$1"/data/__transaction_state-0/*.log
   grep -qaP '\x91\x4e' "$1"/data/__share_group_state-0/*.log
 }
 

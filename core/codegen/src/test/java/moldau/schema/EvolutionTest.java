@@ -29,6 +29,16 @@ class EvolutionTest {
     }
 
     @Test
+    void onlyATagOfOurOwnCanBeRetired() {
+        var ours = Sources.parse(RELEASED.replace("  a  int32", "  a  int32\n  b  int32  tag 10000"));
+        var kafkas = Sources.parse(RELEASED.replace("  a  int32", "  a  int32\n  b  int32  tag 0"));
+        var without = List.of(Sources.parse(RELEASED));
+
+        Evolution.check(List.of(ours), without);
+        assertThrows(Complaint.class, () -> Evolution.check(List.of(kafkas), without));
+    }
+
+    @Test
     void whatWasReleasedStays() {
         assertEquals("Test.api:4: TestRequest version 0 had a int32, now a int64",
                 complaint(RELEASED.replace("  a  int32", "  a  int64")));

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,15 @@ class MoldauTest {
         assertTrue(Files.size(folder.resolve("orders-0/00000000000000000000.log")) > 0);
         try (var node = builder.start(); var consumer = consumer(node.bootstrapServers(), "orders")) {
             assertEquals(List.of("kept"), take(consumer, 1));
+        }
+    }
+
+    @Test
+    void recordsInAFolderWaitForNoDisk(@TempDir Path folder) {
+        try (var node = Moldau.builder().inFolder(folder).topic("orders", 1).start();
+                var admin = ClusterAdmin.open(Map.of("bootstrap.servers", node.bootstrapServers()))) {
+            assertEquals("replicated",
+                    admin.configs().of(AdminConfigs.TOPIC, "orders", List.of("moldau.durability")).getFirst().value());
         }
     }
 

@@ -91,6 +91,19 @@ class MembershipTest {
     }
 
     @Test
+    void itStaysFencedUntilItMayLead() {
+        mayLead = false;
+        world.loops().controller().insist(() -> membership.join(() -> isActive = true, (_, _) -> { }));
+        universe.run(5 * SECOND);
+        assertFalse(isActive);
+
+        mayLead = true;
+        universe.run(SECOND);
+
+        assertTrue(isActive);
+    }
+
+    @Test
     void itIsInTouchOnlyWhileTheControllerAcceptsItsHeartbeats() {
         assertFalse(membership.isInTouch());
         join();

@@ -103,6 +103,17 @@ class MirrorComparisonTest {
     }
 
     @Test
+    void verifyNamesTheDurabilityThatATopicInheritsOnlyAtTheSource() throws Exception {
+        start(Map.of("moldau.durability", "fsync"));
+        target.moldau("mirror", "create", "old", "--from", source.address()).orFail();
+        await(() -> "all topics", () -> target.moldau("mirror", "verify", "old").exit() == 0);
+
+        String printed = target.moldau("mirror", "verify", "old").text();
+
+        assertTrue(printed.contains("moldau.durability=fsync of orders"), printed);
+    }
+
+    @Test
     void aClusterInUseGetsWhatTheDryRunsListAndNoMore() throws Exception {
         start(AUTHORIZER);
         source.write("orders", 3, "copied");

@@ -93,12 +93,12 @@ class InheritedSettingsTest {
         try (Server server = Server.startDevelopment(Map.of("log.dirs", folder.resolve("data").toString(),
                 "listeners", "PLAINTEXT://127.0.0.1:0,EXTERNAL://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,EXTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT",
-                "moldau.http.listeners", ""));
+                "moldau.http.listeners", "", "moldau.durability", "replicated"));
                 var cluster = new ClusterClients(server.bootstrapServers(), Map.of())) {
             Failure refusal = assertThrows(Failure.class, () -> join(cluster));
 
             assertTrue(refusal.getMessage().endsWith(": EXTERNAL"), refusal.getMessage());
-            assertEquals("fsync", join(cluster, "--set", "listeners=PLAINTEXT://:1, external://:2")
+            assertEquals("replicated", join(cluster, "--set", "listeners=PLAINTEXT://:1, external://:2")
                     .get("moldau.durability"));
         }
     }
