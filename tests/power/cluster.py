@@ -2,6 +2,7 @@
 import re
 import signal
 import subprocess
+from pathlib import Path
 from typing import NamedTuple
 
 from disk import Disk
@@ -67,6 +68,10 @@ class Cluster:
     def directories(self, node: int) -> list[str]:
         return [str(each.path / 'data') for each in self.disks[node]]
 
+    def journal_files(self, *nodes: int) -> list[Path]:
+        return [file for node in nodes or self.nodes for each in self.directories(node)
+                for file in Path(each).glob('moldau-journal-*')]
+
     def start(self, *nodes: int) -> None:
         for node in nodes or self.nodes:
             settings = f'{node}.properties'
@@ -102,6 +107,7 @@ class Cluster:
         for each in disks:
             each.remount()
         COUNTS['power cuts'] += 1
+        COUNTS['cuts that left a journal'] += bool(self.journal_files(*nodes))
 
     def await_whole(self) -> None:
         """Waits until all nodes run, and all replicas are in sync."""

@@ -13,7 +13,8 @@ from outcome import Untried, need
 
 FS_IOC_SHUTDOWN, WITHOUT_FLUSHING_THE_JOURNAL = 0x8004587d, 2
 SYNC_FILE_RANGE_WRITE = 2
-SIZE_BYTES = 1 << 30
+# A node's journal grows only while ten times its size is free.
+SIZE_BYTES = 2 << 30
 LIBC = ctypes.CDLL(None)
 
 
@@ -41,7 +42,7 @@ class Disk:
         self.remount()
 
     def cut(self) -> None:
-        """From now on nothing reaches the image, not even the journal."""
+        """From now on nothing reaches the image, not even the journal of the file system."""
         self._expect_own_mount()
         root = os.open(self.path, os.O_RDONLY)
         try:

@@ -15,12 +15,14 @@ from load import Load
 from outcome import COUNTS, within
 
 ON_ONE_NODE = ['all_at_once', 'all_at_once', 'aimed', 'aimed', 'aimed', 'aimed', 'during_the_start', 'after_a_kill',
-               'during_a_stop', 'after_a_stop', 'after_a_restart', 'during_postponed_rolls']
+               'during_a_stop', 'after_a_stop', 'after_a_restart', 'during_postponed_rolls', 'after_a_flood',
+               'during_the_replay']
 ON_SEVERAL_NODES = ['all_at_once', 'all_at_once', 'aimed', 'staggered', 'staggered', 'one', 'one_after_another',
-                    'one_while_the_others_crash', 'during_the_start', 'during_a_stop', 'during_postponed_rolls']
+                    'one_while_the_others_crash', 'during_the_start', 'during_a_stop', 'during_postponed_rolls',
+                    'after_a_flood', 'during_the_replay']
 ALL = sorted({*ON_ONE_NODE, *ON_SEVERAL_NODES, 'after_a_minute'})
 FILES_IN_CHANGE = [r'log\.swap'] * 3 + [r'log\.cleaned', r'\.rolled', 'resume-point', r'log\.deleted', '-delete',
-                                        r'\.snapshot', r'\.checkpoint', 'brief']
+                                        r'\.snapshot', r'\.checkpoint', 'brief', 'moldau-key', 'moldau-key']
 
 
 class Events:
@@ -57,16 +59,37 @@ class Events:
         return self.all_at_once()
 
     def aimed(self) -> bool:
-        """The cut comes in the middle of a change of files, often just after the journal was committed."""
+        """The cut comes in the middle of a change of files, often just after the file system has committed it."""
         node = self._any_node()
         roots = [Path(each) for each in self.cluster.directories(node)]
         pattern = self.dice.choice(FILES_IN_CHANGE + ['-future', '-delete'] * 3 * (len(roots) > 1))
         directories = roots + [each for root in roots for each in root.iterdir() if each.is_dir()]
-        aim = [sys.executable, '-S', Path(__file__).with_name('aim.py'), str(self.cluster.processes[node].pid), pattern]
-        COUNTS['cuts in a change of files'] += subprocess.call(aim + directories) == 0
+        COUNTS['cuts in a change of files'] += self._freeze(node, 'change', pattern, directories)
+        return self.all_at_once()
+
+    def _freeze(self, node: int, target: str, pattern: str, directories: list[Path]) -> bool:
+        """Returns whether the node was frozen at its target."""
+        aim = [sys.executable, '-S', Path(__file__).with_name('aim.py'), str(self.cluster.processes[node].pid)]
+        is_hit = subprocess.call([*aim, target, pattern, *directories]) == 0
         for each in self.cluster.disks[node]:
             if self.dice.random() < 0.7:
                 each.commit_journal()
+        return is_hit
+
+    def after_a_flood(self) -> bool:
+        """The nodes write enough to free journal files and use them again. The cut may come in the middle of that."""
+        self.load.flood(self.dice.randint(20 << 20, 100 << 20))
+        return self.all_at_once()
+
+    def during_the_replay(self) -> bool:
+        """The second cut comes while a node writes its journal back, or while it deletes the journal afterwards."""
+        self.cluster.cut()
+        self.load.halt()
+        self.cluster.start()
+        node = self._any_node()
+        if files := self.cluster.journal_files(node):
+            target = self.dice.choice(['open', 'open', 'change'])
+            COUNTS['cuts in a replay'] += self._freeze(node, target, 'moldau-journal', [files[0].parent])
         return self.all_at_once()
 
     def during_postponed_rolls(self) -> bool:

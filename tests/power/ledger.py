@@ -4,15 +4,17 @@ A check is strict if nothing that was acknowledged may be missing. Otherwise the
 that an earlier check has seen after a power cut."""
 import itertools
 import random
+from collections.abc import Sequence
 from typing import NoReturn
 
 from client import EARLIEST, OFFSET_OUT_OF_RANGE, Client, Producer, TopicPartition
-from outcome import COUNTS, NotYet, Refused, Wrong
+from outcome import COUNTS, Missing, NotYet, Refused, Wrong
 from wire import Batch, Row, batch
 
 NUMBERS = itertools.count(1)
 # The checksum and all that it covers.
 CHECKED_FROM = 17
+USUAL_SIZES = (10, 100, 700, 2500)
 
 
 class Transaction:
@@ -40,15 +42,15 @@ class Sent:
     def __init__(self, ledger: 'Ledger', dice: random.Random, producer: Producer, sequence: int,
                  transaction: Transaction | None = None) -> None:
         self.number, self.sequence, self.transaction = next(NUMBERS), sequence, transaction
-        self.rows = [self._row(index, ledger.is_compacted, dice) for index in range(dice.randint(1, 8))]
+        self.rows = [self._row(index, ledger, dice) for index in range(dice.randint(1, 8))]
         self.data = batch(self.rows, (producer.id, producer.epoch, sequence), transaction is not None)
         self.offset: int | None = None
         self.is_acknowledged = self.has_survived_a_cut = self.is_lost = False
         ledger.sent[self.number] = self
 
-    def _row(self, index: int, has_key: bool, dice: random.Random) -> Row:
-        value = b'%d:%d:' % (self.number, index) + b'v' * dice.choice([10, 100, 700, 2500])
-        if not has_key:
+    def _row(self, index: int, ledger: 'Ledger', dice: random.Random) -> Row:
+        value = b'%d:%d:' % (self.number, index) + b'v' * dice.choice(ledger.sizes)
+        if not ledger.is_compacted:
             return None, value
         return b'k%d' % dice.randrange(150), None if index and dice.random() < 0.2 else value
 
@@ -66,7 +68,10 @@ def table_of(log: list[Batch]) -> dict[bytes, bytes]:
 
 
 class Ledger:
-    def __init__(self, topic: str, index: int, is_compacted: bool = False, expires: bool = False) -> None:
+    def __init__(self, topic: str, index: int, is_compacted: bool = False, expires: bool = False,
+                 sizes: Sequence[int] = USUAL_SIZES) -> None:
+        """Each record's value gets one of the `sizes`."""
+        self.sizes = sizes
         self.partition, self.is_compacted, self.expires = TopicPartition(topic, index), is_compacted, expires
         self.sent: dict[int, Sent] = {}
         # DeleteRecords was asked for, and has confirmed, these starts.
@@ -161,7 +166,7 @@ class Audit:
         for each in lost:
             if is_strict and each.is_acknowledged or each.has_survived_a_cut or each.offset < last:
                 self.ledger.fail(f'{len(lost)} batches are missing, such as {each.number} at offset {each.offset}, and'
-                                 f' the log has {self.start} to {self.end}', Wrong if each.offset < last else NotYet)
+                                 f' the log has {self.start} to {self.end}', Wrong if each.offset < last else Missing)
         return lost
 
     def _check_transactions(self, is_strict: bool) -> None:

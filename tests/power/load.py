@@ -8,14 +8,17 @@ from typing import Protocol
 from client import Client, Halted, TopicPartition
 from cluster import Cluster, port
 from jobs import Queue
-from ledger import Audit, Ledger
-from outcome import COUNTS, NotYet, Wrong
-from workers import Churner, Committer, Crowd, HastyWriter, Mover, Transactor, Trimmer, Writer
+from ledger import USUAL_SIZES, Audit, Ledger
+from outcome import COUNTS, Missing, NotYet, Wrong
+from workers import Churner, Committer, Crowd, HastyWriter, Mover, Swarm, Transactor, Trimmer, Writer
 
 OFFSETS, TRANSACTIONS = TopicPartition('__consumer_offsets', 0), TopicPartition('__transaction_state', 0)
 # These partitions get their records at the same moment, so more segments come due than a node rolls at once.
 # Only rolls with a segment.ms of a second or more are paced.
 CROWD = 64
+SWARM = 48
+# A node puts less than 128 KiB for a partition into its journal, and flushes the segment for more.
+TINY_SIZES, FLOOD_SIZES, MIXED_SIZES = (10, 60), (12_000,), USUAL_SIZES * 25 + (140_000,)
 SETTLING_SECONDS = 60
 LOCAL_RETENTION_MS = 500
 
@@ -25,15 +28,15 @@ class Worker(Protocol):
 
 
 class Load:
-    def __init__(self, cluster: Cluster, dice: random.Random, fsync: str) -> None:
+    def __init__(self, cluster: Cluster, dice: random.Random, durability: str) -> None:
         self.cluster, self.dice, self.client = cluster, dice, Client(cluster)
         self.replicas = min(3, len(cluster.nodes))
-        self.is_running, self.is_lossy = False, fsync == 'none'
+        self.is_running, self.is_lossy = False, durability == 'replicated'
         self.threads: list[threading.Thread] = []
         self.failures: list[Exception] = []
-        durability: dict[str, object] = {'moldau.durability': 'fsync'} if fsync == 'topics' else {}
-        self._create_topics(durability)
-        self._create_workers(durability)
+        of_topics: dict[str, object] = {'moldau.durability': 'fsync'} if durability == 'topics' else {}
+        self._create_topics(of_topics)
+        self._create_workers(of_topics)
         self._warm_up()
 
     def _create_topics(self, durability: dict[str, object]) -> None:
@@ -45,23 +48,26 @@ class Load:
             ('plain', 1, small), ('rolling', 1, {'segment.ms': 250}), ('paid', 2, {**small, 'segment.ms': 2500}),
             ('large', 1, {}), ('expiring', 1, {'segment.ms': 150, 'retention.bytes': 200_000}), ('table', 2, compacted),
             ('tiered', 1, tiered), ('jobs', 1, small), ('crowd', CROWD, {'segment.ms': 1000}),
-            ('hasty', 3, {**small, 'retention.bytes': 1 << 20, 'moldau.durability': 'replicated'}),
+            ('hasty', 3, {**small, 'retention.bytes': 1 << 20}), ('swarm', SWARM, {}),
+            ('flood', 1, {'segment.bytes': 16 << 20, 'file.delete.delay.ms': 0}),
         ]:
             if error := self.client.create_topic(name, partitions, self.replicas, {**durability, **settings}):
                 raise Wrong(f'the topic {name} was not created: error {error}')
 
     def _create_workers(self, durability: dict[str, object]) -> None:
         client = self.client
-        plain, rolling, large, tiered = (Ledger(each, 0) for each in ('plain', 'rolling', 'large', 'tiered'))
+        plain, rolling, tiered = (Ledger(each, 0) for each in ('plain', 'rolling', 'tiered'))
+        large, flood = Ledger('large', 0, sizes=MIXED_SIZES), Ledger('flood', 0, sizes=FLOOD_SIZES)
+        self.swarm = [Ledger('swarm', each, sizes=TINY_SIZES) for each in range(SWARM)]
         paid, table = [Ledger('paid', each) for each in (0, 1)], [Ledger('table', each, True) for each in (0, 1)]
         expiring, crowd = Ledger('expiring', 0, expires=True), [Ledger('crowd', each) for each in range(CROWD)]
         self.tiered, self.crowd = tiered, crowd
-        self.replicated = [plain, rolling, large, *paid, *table]
-        self.ledgers = [*self.replicated, tiered, expiring, *crowd]
+        self.replicated = [plain, rolling, large, *paid, *table, *self.swarm[:4]]
+        self.ledgers = [*self.replicated, tiered, expiring, flood, *self.swarm[4:], *crowd]
         alone = [Writer(client, each) for each in (plain, plain, rolling, expiring, table[0], paid[1], large, tiered)]
-        crowded = [Writer(client, each) for each in crowd]
-        self.writers, self.crowd_writer = alone + crowded, Crowd('crowd', crowded)
-        # The offsets of `old` are of a topic without fsync, so only its transactions make them durable.
+        crowded, swarming = [Writer(client, each) for each in crowd], [Writer(client, each) for each in self.swarm]
+        self.crowd_writer, self.flood_writer = Crowd('crowd', crowded), Writer(client, flood)
+        self.writers = [*alone, *crowded, *swarming, self.flood_writer]
         self.transactors = [
             Transactor(client, 'old', [*paid, rolling] + [table[1]] * (not self.is_lossy), TopicPartition('hasty', 0)),
             Transactor(client, 'new', [paid[1], paid[0], large, tiered], None),
@@ -71,14 +77,15 @@ class Load:
         self.queue = Queue(client, TopicPartition('jobs', 0))
         self.workers: list[Worker] = [
             *alone, self.crowd_writer, *self.transactors, self.committer, self.churner, self.queue,
-            HastyWriter('hasty', 3), Trimmer([plain, rolling, large, tiered, *paid]), Trimmer(crowd),
+            HastyWriter('hasty', 3), Trimmer([plain, rolling, large, tiered, flood, *paid]), Trimmer(crowd),
+            Swarm('swarm', swarming), Trimmer(self.swarm),
         ]
         if len(self.cluster.directories(1)) > 1:
             self.workers.append(Mover(self.cluster, [each.partition for each in self.replicated]
                                       + [OFFSETS, TRANSACTIONS]))
 
     def _warm_up(self) -> None:
-        """The internal topics come to exist. A transactional id is flushed from its first record on."""
+        """The internal topics come to exist."""
         for each in self.transactors:
             each.step(self.client, self.dice)
             each.step(self.client, self.dice)
@@ -109,6 +116,12 @@ class Load:
         self.is_running = False
         for each in self.threads:
             each.join()
+
+    def flood(self, size_bytes: int) -> None:
+        """Writes so much in batches that go through the journal, beside the other load."""
+        while size_bytes > 0:
+            size_bytes -= len(self.flood_writer.next_batch(self.dice).data)
+            self.flood_writer.step(self.client, self.dice)
 
     def postpone_rolls(self) -> bool:
         """Lets the crowd's segments come due, and writes to them. Returns whether a roll is still postponed then."""
@@ -142,6 +155,16 @@ class Load:
         for each in self.writers:
             each.check(client, is_strict, audits[each.ledger].start)
         self._count_situations(audits)
+
+    def loss(self) -> Missing | None:
+        """Returns how the audit of the swarm fails, if it still does after the logs have had time to open."""
+        time.sleep(2)
+        try:
+            for each in self.swarm:
+                Audit(each, self.client, True, self.dice)
+        except Missing as loss:
+            return loss
+        return None
 
     def _restart_clients(self, is_strict: bool) -> None:
         for each in self.transactors:

@@ -32,12 +32,15 @@ def arguments() -> argparse.Namespace:
     parser.add_argument('--file-system', choices=['ext4', 'xfs', 'btrfs'], default='ext4')
     parser.add_argument('--nodes', type=int, choices=[1, 3], default=1)
     parser.add_argument('--disks', type=int, choices=[1, 2], default=1, help='of each node; replicas move between two')
-    parser.add_argument('--fsync', choices=['topics', 'nodes', 'none'], default='topics',
-                        help='who has moldau.durability=fsync (default: topics)')
+    parser.add_argument('--durability', choices=['default', 'replicated', 'topics'], default='default',
+                        help='moldau.durability is not set, or the nodes have replicated, or the topics override'
+                             ' that with fsync')
     parser.add_argument('--intervals', choices=['short', 'default'], default='short',
                         help='of flushes, checkpoints and snapshots in the background (default: short)')
     parser.add_argument('--events', nargs='+', choices=events.ALL, help='only these')
     parser.add_argument('--new-node', action='store_true', help='instead, cut the power of a new secure node once')
+    parser.add_argument('--without-journal', action='store_true',
+                        help="instead, cut the power once, delete the nodes' journals, and expect a loss")
     parser.add_argument('--seed', type=int, default=random.randrange(10 ** 6),
                         help='repeats the choice of events, but not the timing')
     parser.add_argument('--keep', type=Path, metavar='DIRECTORY', help="for the nodes' logs and disks after a failure")
@@ -45,7 +48,7 @@ def arguments() -> argparse.Namespace:
 
 
 def node_settings(options: argparse.Namespace, dice: random.Random) -> dict[str, object]:
-    settings = {**BUSY, 'moldau.durability': 'fsync' if options.fsync == 'nodes' else 'replicated'}
+    settings = BUSY if options.durability == 'default' else BUSY | {'moldau.durability': 'replicated'}
     if options.intervals == 'default':
         return settings
     return settings | {
@@ -55,13 +58,35 @@ def node_settings(options: argparse.Namespace, dice: random.Random) -> dict[str,
     }
 
 
-def cut_under_load(workspace: Workspace, options: argparse.Namespace) -> None:
-    dice, began = random.Random(options.seed), time.monotonic()
+def prepare(workspace: Workspace, options: argparse.Namespace) -> events.Events:
+    dice = random.Random(options.seed)
     cluster = Cluster(workspace, options.nodes, options.disks, node_settings(options, dice))
     cluster.start()
     cluster.await_whole()
-    load = Load(cluster, dice, options.fsync)
-    happenings = events.Events(cluster, load, dice)
+    return events.Events(cluster, Load(cluster, dice, options.durability), dice)
+
+
+def cut_without_journal(happenings: events.Events) -> None:
+    """Shows that the other cuts depend on the replay: without it, their audit must fail."""
+    cluster, load = happenings.cluster, happenings.load
+    load.start()
+    happenings.pass_time(2)
+    cluster.cut()
+    load.halt()
+    if not cluster.journal_files():
+        raise Wrong('the cut has left no journal')
+    for each in cluster.journal_files():
+        each.unlink()
+    cluster.start()
+    cluster.await_whole()
+    if not (loss := load.loss()):
+        raise Wrong('nothing is lost without the journal, so the load does not depend on it')
+    print(f'lost as expected: {loss}')
+    COUNTS['losses without the journal'] += 1
+
+
+def cut_under_load(happenings: events.Events, options: argparse.Namespace) -> None:
+    cluster, load, dice, began = happenings.cluster, happenings.load, happenings.dice, time.monotonic()
     choice = options.events or (events.ON_ONE_NODE if options.nodes == 1 else events.ON_SEVERAL_NODES)
     due = ['after_a_minute'] if options.intervals == 'default' and not options.events else []
     while COUNTS['power cuts'] < options.cuts:
@@ -71,7 +96,7 @@ def cut_under_load(workspace: Workspace, options: argparse.Namespace) -> None:
         load.start()
         happenings.pass_time(0.5 + dice.random() * 2.5)
         is_everywhere = getattr(happenings, event)()
-        load.check(is_strict=options.fsync != 'none' or not is_everywhere, is_on_disk=options.nodes == 1)
+        load.check(is_strict=options.durability != 'replicated' or not is_everywhere, is_on_disk=options.nodes == 1)
         cluster.expect_no_alarm()
 
 
@@ -84,8 +109,10 @@ def main() -> int:
     try:
         if options.new_node:
             cut_a_new_node(workspace)
+        elif options.without_journal:
+            cut_without_journal(prepare(workspace, options))
         else:
-            cut_under_load(workspace, options)
+            cut_under_load(prepare(workspace, options), options)
         status = 0
     except Untried as why:
         print(f'could not be tried: {why}')

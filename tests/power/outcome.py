@@ -14,6 +14,10 @@ class NotYet(Wrong):
     """As Wrong, unless it passes within a few seconds."""
 
 
+class Missing(NotYet):
+    """A log lacks acknowledged batches at its end."""
+
+
 class Untried(Exception):
     """The trial could not be set up."""
 

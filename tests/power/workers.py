@@ -27,8 +27,11 @@ class Writer:
         return self.pending
 
     def step(self, client: Client, dice: random.Random) -> None:
-        sent = self.next_batch(dice)
-        sent.acknowledged(client.send(self.ledger.partition, sent.data))
+        self.acknowledged(client.send(self.ledger.partition, self.next_batch(dice).data))
+
+    def acknowledged(self, offset: int) -> None:
+        sent = self.pending
+        sent.acknowledged(offset)
         self.history = self.history[-3000:] + [sent]
         self.sequence += len(sent.rows)
         self.pending = None
@@ -56,7 +59,7 @@ class Crowd:
         self.topic, self.writers = topic, writers
 
     def offer(self, client: Client, dice: random.Random) -> None:
-        batches = [each.next_batch(dice).data for each in self.writers]
+        batches = {index: each.next_batch(dice).data for index, each in enumerate(self.writers)}
         for node in client.cluster.nodes:
             with contextlib.suppress(OSError):
                 client.offer(node, self.topic, batches)
@@ -67,6 +70,28 @@ class Crowd:
         for each in self.writers:
             each.step(client, dice)
         time.sleep(1)
+
+
+class Swarm:
+    """Writes small batches to several of many partitions in each request, which is what a node's journal is for."""
+    PARTITIONS_AT_ONCE = 8
+
+    def __init__(self, topic: str, writers: list[Writer]) -> None:
+        self.topic, self.writers = topic, writers
+
+    def step(self, client: Client, dice: random.Random) -> None:
+        chosen = dice.sample(range(len(self.writers)), self.PARTITIONS_AT_ONCE)
+        batches = {index: self.writers[index].next_batch(dice).data for index in chosen}
+        for node in client.cluster.nodes:
+            with contextlib.suppress(OSError):
+                for index, offset in client.offer(node, self.topic, batches).items():
+                    self.writers[index].acknowledged(offset)
+                    del batches[index]
+            if not batches:
+                return
+        # These have failed, and a single write tells an outage from a refusal.
+        for index in batches:
+            self.writers[index].step(client, dice)
 
 
 class Transactor:

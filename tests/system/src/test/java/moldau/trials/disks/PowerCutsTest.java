@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A few real power cuts by `tests/power`, of which `.ci/release power-cuts` makes 200.
+/// A few real power cuts by `tests/power`, of which `tests/power/all` makes 200.
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
 class PowerCutsTest {
@@ -25,7 +25,7 @@ class PowerCutsTest {
     Path home;
 
     @Test
-    void topicsWithFsyncKeepTheirRecordsTransactionsOffsetsAndJobs() throws Exception {
+    void aNodeKeepsItsRecordsTransactionsOffsetsAndJobs() throws Exception {
         expectToHold("--cuts", "3", "--events", "all_at_once", "aimed", "during_postponed_rolls");
     }
 
