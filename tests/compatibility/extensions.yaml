@@ -225,6 +225,10 @@ sections:
         since: 0.5.0
         purpose: The space of `moldau.metadata.reserve.bytes`.
         apache: It ignores it.
+      - names: [moldau-probe]
+        since: 2.0.0
+        purpose: The block with which [`moldau doctor`](diagnosis.md#moldau-doctor) measures a flush. It exists only meanwhile.
+        apache: It ignores it.
       - names: [moldau-log-dirs]
         since: 0.5.0
         purpose: The node's other log directories. If one comes back empty, the node does not start.
@@ -508,6 +512,20 @@ sections:
         since: 0.7.0
         purpose: The damaged logs of a broker.
         apache: It reports none.
+      - names:
+          - DescribeLogDirs request includeFlushTimes 10002
+          - DescribeLogDirs response results.flushMedianNanos 10004
+          - DescribeLogDirs response results.flushP99Nanos 10005
+        since: 2.0.0
+        purpose: How long the flushes took that writes have waited for within the last minute.
+        apache: It reports none.
+      - names:
+          - DescribeLogDirs request probeDisks 10003
+          - DescribeLogDirs response results.probeNanos 10006
+          - DescribeLogDirs response results.probeFailure 10007
+        since: 2.0.0
+        purpose: The broker measures a flush in each log directory, for `moldau doctor`.
+        apache: It measures nothing.
       - names:
           - DescribeShareGroupOffsets response partitions.redeliveries 10000
           - ReadShareGroupStateSummary response partitions.redeliveries 10000

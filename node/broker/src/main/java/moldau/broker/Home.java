@@ -22,6 +22,7 @@ import moldau.broker.metadata.MetadataLogSettings;
 import moldau.broker.metadata.ReservingDisk;
 import moldau.broker.quorum.VoterMessages;
 import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.DiskProbe;
 import moldau.log.Logs;
 import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Timeouts;
@@ -80,6 +81,7 @@ final class Home {
                 DataDirectory directory = takeInventory(ready, ready == found.metadata());
                 if (directory == null) continue;
                 directory.unopened().remove(MetadataLog.PARTITION);
+                DiskProbe.cleanUp(ready.disk());
                 directories.add(directory);
                 if (ready == found.metadata()) metadata = directory;
             }

@@ -10,6 +10,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.AdminLogDirs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -69,7 +70,7 @@ public final class Retention {
         for (TopicPartition each : behind) if (found.get(each.topic()).bytes >= 0) bounded.add(each);
         if (bounded.isEmpty()) return;
         starts.putAll(LeaderOffsets.of(admin, bounded, AdminOffsets.EARLIEST));
-        var logDirs = TopicView.logDirs(admin, brokers);
+        var logDirs = TopicView.logDirs(admin, brokers, AdminLogDirs.Detail.REPLICAS);
         for (int broker : brokers) {
             for (DescribeLogDirsResponse.LogDir dir : logDirs.get(broker)) {
                 for (DescribeLogDirsResponse.Topic topic : dir.topics()) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
+import moldau.client.engine.admin.AdminLogDirs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
@@ -118,7 +119,7 @@ public record TopicView(
             }
         }
         var sizes = new HashMap<String, Size>();
-        var logDirs = logDirs(admin, brokers);
+        var logDirs = logDirs(admin, brokers, AdminLogDirs.Detail.REPLICAS);
         for (int broker : brokers) {
             for (DescribeLogDirsResponse.LogDir dir : logDirs.get(broker)) {
                 for (DescribeLogDirsResponse.Topic topic : dir.topics()) {
@@ -143,8 +144,8 @@ public record TopicView(
     /// Returns the log directories of each broker. It has none if it does not respond, or if the caller may not
     /// describe the cluster.
     public static Map<Integer, List<DescribeLogDirsResponse.LogDir>> logDirs(ClusterAdmin admin,
-            Collection<Integer> brokers) {
-        var results = admin.logDirs().describe(brokers).await();
+            Collection<Integer> brokers, AdminLogDirs.Detail detail) {
+        var results = admin.logDirs().describe(brokers, detail).await();
         var found = new HashMap<>(results.successes());
         results.failures().forEach((broker, why) -> {
             if (why instanceof Refused it && it.code() != Errors.CLUSTER_AUTHORIZATION_FAILED) throw it;

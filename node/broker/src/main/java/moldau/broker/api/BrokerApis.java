@@ -55,8 +55,9 @@ public final class BrokerApis {
         }
     }
 
-    /// The handlers that all loops of a node have in common, because batches and fetch sessions pass between loops.
-    public record Shared(Produce produce, Fetch fetch) {
+    /// The handlers that all loops of a node have in common, because batches and fetch sessions pass between loops,
+    /// and because a disk is probed only once for all of them.
+    public record Shared(Produce produce, Fetch fetch, Handler describeLogDirs) {
         public static Shared of(Parts parts) {
             var produce = new Produce(
                     parts.shards(), new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
@@ -66,7 +67,8 @@ public final class BrokerApis {
                     new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
                             ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas(),
                             parts.plugins().authorizer() != null),
-                    parts.audit().uses(), parts.observer().clients()));
+                    parts.audit().uses(), parts.observer().clients()),
+                    new DescribeLogDirs(parts.shards(), parts.dirs(), parts.keptBytes(), parts.strays()));
         }
     }
 
@@ -94,7 +96,7 @@ public final class BrokerApis {
         table.put(Api.INCREMENTAL_ALTER_CONFIGS, new AlterConfigs(parts.nodeId(), parts.controller(),
                 new Cordoning(parts.dirs()), shards, parts.each(Local::configs, Configs[]::new)));
         table.put(Api.FIND_COORDINATOR, new FindCoordinator(shards, parts.autoCreation()));
-        table.put(Api.DESCRIBE_LOG_DIRS, new DescribeLogDirs(shards, parts.dirs(), parts.keptBytes(), parts.strays()));
+        table.put(Api.DESCRIBE_LOG_DIRS, shared.describeLogDirs());
         table.put(Api.ALTER_REPLICA_LOG_DIRS,
                 new AlterReplicaLogDirs(shards, parts.locals(), parts.dirs(), parts.places()));
         table.put(Api.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotas(shards));

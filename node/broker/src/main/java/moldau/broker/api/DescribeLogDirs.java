@@ -8,16 +8,20 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.fault.DiskFault;
+import moldau.base.metrics.HistogramSnapshot;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.DiskProbe;
 import moldau.broker.storage.StrayLogs;
 import moldau.log.Log;
 import moldau.log.Losses;
@@ -34,6 +38,7 @@ final class DescribeLogDirs implements Handler {
     private final DataDirectories dirs;
     private final ToLongFunction<LogDir> keptBytes;
     private final StrayLogs strays;
+    private final DiskProbe probe;
 
     /// @param keptBytes the size of the deleted topics that are purged when the disk of a directory fills
     DescribeLogDirs(Shards shards, DataDirectories dirs, ToLongFunction<LogDir> keptBytes, StrayLogs strays) {
@@ -41,6 +46,7 @@ final class DescribeLogDirs implements Handler {
         this.dirs = dirs;
         this.keptBytes = keptBytes;
         this.strays = strays;
+        this.probe = new DiskProbe(shards.at(0).clock());
     }
 
     /// The size of one replica.
@@ -49,23 +55,51 @@ final class DescribeLogDirs implements Handler {
     /// @param remoteBytes what a leader has only in remote storage
     private record Size(String topic, int partition, long bytes, long lag, boolean isFuture, long remoteBytes) {}
 
-    private record Found(Map<LogDir, List<Size>> sizes, List<DescribeLogDirsResponse.Damage> damaged) {}
+    private record Found(
+            Map<LogDir, List<Size>> sizes, List<DescribeLogDirsResponse.Damage> damaged,
+            Map<LogDir, HistogramSnapshot> flushes) {}
 
     @Override
     public void handle(Request request, Responder responder) {
         DescribeLogDirsRequest body = Bodies.read(request, DescribeLogDirsRequest::read);
+        if (body.probeDisks()) probeAll(request, probed -> describe(request, body, probed, responder));
+        else describe(request, body, Map.of(), responder);
+    }
+
+    /// Measures all directories that are online, each in its own queue.
+    private void probeAll(Request request, Consumer<Map<LogDir, DiskProbe.Result>> then) {
+        List<LogDir> online = dirs.all().stream().filter(each -> !dirs.isOffline(each)).toList();
+        var probed = new ConcurrentHashMap<LogDir, DiskProbe.Result>();
+        var gather = new Gather<LogDir>(request, _ -> then.accept(probed));
+        Shard shard = shards.at(0);
+        for (LogDir each : online) {
+            Disk disk = dirs.find(each).disk();
+            var slot = gather.slot();
+            shard.work(each).run(probe, () -> probed.put(each, probe.measure(disk)), shard.loop(), bug -> {
+                if (bug != null) shard.reportingBugs("the probe of a disk").done(bug);
+                slot.put(each);
+            });
+        }
+        gather.allAsked();
+    }
+
+    private void describe(
+            Request request, DescribeLogDirsRequest body, Map<LogDir, DiskProbe.Result> probed, Responder responder) {
         Map<String, Set<Integer>> wanted = wanted(body);
         var gather = new Gather<Found>(request, all -> {
             var results = new ArrayList<DescribeLogDirsResponse.LogDir>(dirs.all().size());
-            for (LogDir each : dirs.all()) results.add(result(each, all, body, request.version()));
+            for (LogDir each : dirs.all()) {
+                results.add(withTimes(result(each, all, body, request.version()), each, all, probed.get(each)));
+            }
             var damaged = all.stream().flatMap(each -> each.damaged.stream()).toList();
             responder.send(DescribeLogDirsResponse.DEFAULT.withResults(results).withDamagedLogs(damaged)::write);
         });
         for (int i = 0; i < shards.count(); i++) {
             Shard shard = shards.at(i);
             var slot = gather.slot();
-            shard.run(request.task(() -> slot.put(new Found(sizes(shard, wanted), damaged(shard, body)))),
-                    () -> slot.put(new Found(Map.of(), List.of())));
+            shard.run(request.task(() -> slot.put(
+                            new Found(sizes(shard, wanted), damaged(shard, body), flushes(shard, body)))),
+                    () -> slot.put(new Found(Map.of(), List.of(), Map.of())));
         }
         gather.allAsked();
     }
@@ -119,6 +153,21 @@ final class DescribeLogDirs implements Handler {
                     losses.blocksReaders(each.isLeader()), loadFailure));
         }
         return found;
+    }
+
+    private static Map<LogDir, HistogramSnapshot> flushes(Shard shard, DescribeLogDirsRequest asked) {
+        return asked.includeFlushTimes() ? shard.traffic().recentFlushes(shard.clock().nowNanos()) : Map.of();
+    }
+
+    /// @param probed null if the directory was not probed
+    private static DescribeLogDirsResponse.LogDir withTimes(
+            DescribeLogDirsResponse.LogDir result, LogDir dir, List<Found> all, DiskProbe.Result probed) {
+        if (probed != null) result = result.withProbeNanos(probed.medianNanos()).withProbeFailure(probed.failure());
+        HistogramSnapshot flushes = all.stream().map(each -> each.flushes.getOrDefault(dir, HistogramSnapshot.NONE))
+                .reduce(HistogramSnapshot.NONE, HistogramSnapshot::plus);
+        if (flushes.count() == 0) return result;
+        return result.withFlushMedianNanos((long) flushes.quantile(0.5))
+                .withFlushP99Nanos((long) flushes.quantile(0.99));
     }
 
     private DescribeLogDirsResponse.LogDir result(

@@ -4,6 +4,7 @@ import static moldau.http.CallerClients.explained;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.client.Refused;
 import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminLogDirs;
 import moldau.client.engine.admin.AdminQuorum;
 import moldau.http.Call;
 import moldau.http.CallerClients;
@@ -25,6 +27,7 @@ import moldau.status.Warning;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.DescribeLogDirsResponse;
 import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.MetadataResponse;
 import tools.jackson.core.JsonGenerator;
@@ -42,7 +45,11 @@ final class ClusterApi {
     private static final long SILENT_MS = 5_000;
 
     /// One broker's numbers of leaders, replicas and out-of-sync replicas, and its disk usage.
-    private record Share(int leads, int replicas, int missing, long usedBytes, long totalBytes) {}
+    ///
+    /// @param slowest the log directory whose recent flushes have the highest median; null if none reports any
+    private record Share(
+            int leads, int replicas, int missing, long usedBytes, long totalBytes,
+            DescribeLogDirsResponse.LogDir slowest) {}
 
     private final CallerClients cluster;
     private final Views views;
@@ -184,7 +191,7 @@ final class ClusterApi {
         }
         var shares = new HashMap<Integer, Share>();
         List<Integer> asked = withDisks ? views.outage().responding(view.brokers()) : List.of();
-        var logDirs = TopicView.logDirs(cluster.admin(), asked);
+        var logDirs = TopicView.logDirs(cluster.admin(), asked, AdminLogDirs.Detail.FLUSH_TIMES);
         for (DescribeClusterResponse.Broker broker : view.cluster().brokers()) {
             int id = broker.brokerId();
             long used = 0;
@@ -194,12 +201,15 @@ final class ClusterApi {
                 total += dir.totalBytes();
                 used += dir.totalBytes() - dir.usableBytes();
             }
+            DescribeLogDirsResponse.LogDir slowest = logDirs.getOrDefault(id, List.of()).stream()
+                    .filter(each -> each.flushMedianNanos() >= 0)
+                    .max(Comparator.comparingLong(DescribeLogDirsResponse.LogDir::flushMedianNanos)).orElse(null);
             shares.put(id, new Share(leads.getOrDefault(id, 0), replicas.getOrDefault(id, 0),
-                    missing.getOrDefault(id, 0), used, total));
+                    missing.getOrDefault(id, 0), used, total, slowest));
         }
         for (DescribeClusterResponse.Broker broker : view.away()) {
             int id = broker.brokerId();
-            shares.put(id, new Share(0, replicas.getOrDefault(id, 0), missing.getOrDefault(id, 0), 0, 0));
+            shares.put(id, new Share(0, replicas.getOrDefault(id, 0), missing.getOrDefault(id, 0), 0, 0, null));
         }
         return shares;
     }
@@ -268,7 +278,16 @@ final class ClusterApi {
             json.writeNumberProperty("missing", share.missing);
             json.writeNumberProperty("usedBytes", share.usedBytes);
             json.writeNumberProperty("totalBytes", share.totalBytes);
+            if (share.slowest != null) flush(json, share.slowest);
         }
+        json.writeEndObject();
+    }
+
+    private static void flush(JsonGenerator json, DescribeLogDirsResponse.LogDir directory) {
+        json.writeObjectPropertyStart("flush");
+        json.writeStringProperty("directory", directory.logDir());
+        json.writeNumberProperty("medianMs", directory.flushMedianNanos() / 1e6);
+        json.writeNumberProperty("p99Ms", directory.flushP99Nanos() / 1e6);
         json.writeEndObject();
     }
 

@@ -18,6 +18,7 @@ const NODE_COLUMNS = [
   ['Leaders', '.num'],
   ['Replicas', '.num.wide'],
   ['Out of sync', '.num.wide'],
+  ['Flush', '.num.wide'],
   ['Disk', ''],
   ['', '.num'],
 ];
@@ -26,6 +27,22 @@ const whose = h('select.btn', { 'aria-label': 'Broker whose settings are shown',
 frame('cluster');
 
 const count = (n) => (n === undefined ? '–' : fmt.int(n));
+
+const flushTime = (ms) => (ms < 0.1 ? '<\u00a00.1\u00a0ms' : fmt.millis(ms));
+
+function flush(it) {
+  if (!it) {
+    const title = 'The broker reports no flush that a write has waited for in the last minute';
+    return h('span.faint', { title }, '–');
+  }
+  const title = `Median and 99th percentile of the last minute's flushes in ${it.directory}`;
+  return h(
+    'span',
+    { title },
+    flushTime(it.medianMs),
+    h('span.faint.sub', {}, `p99 ${flushTime(it.p99Ms)}`),
+  );
+}
 
 function node(it, quorum) {
   const used = it.totalBytes ? it.usedBytes / it.totalBytes : 0;
@@ -41,6 +58,7 @@ function node(it, quorum) {
     count(it.leads),
     count(it.replicas),
     it.missing ? h('span.hot', {}, fmt.int(it.missing)) : h('span.faint', {}, count(it.missing)),
+    flush(it.flush),
     it.totalBytes
       ? h(
           'div.disk',

@@ -33,6 +33,7 @@ class AlertIncidentsTest {
     private static final String UNCLEAN = "kafka_controller_controllerstats_uncleanleaderelections_total";
     private static final String IDLE = "kafka_network_socketserver_networkprocessoravgidlepercent";
     private static final String SECONDS = "kafka_consumergroup_lag_seconds{consumergroup=\"billing\"}";
+    private static final String FLUSH = "moldau_disk_flush_ms{directory=\"/data\",quantile=\"%s\"}";
 
     private static final String TABLE = "moldau_table_%s{topic=\"orders\"}";
     /// The number of the pod that writes tables, beside the three nodes.
@@ -47,6 +48,7 @@ class AlertIncidentsTest {
             Map.entry("kafka_log_logmanager_offlinelogdirectorycount", "0"), Map.entry(UNCLEAN, "0"),
             Map.entry(SECONDS, "2"), Map.entry("moldau_lag_age_seconds", "4"),
             Map.entry("moldau_lag_unknown_partitions", "0"), Map.entry(IDLE, "0.9"),
+            Map.entry(FLUSH.formatted("0.50"), "2"),
             Map.entry("process_open_fds", "200"), Map.entry("process_max_fds", "1000"));
     private static final Map<String, String> HEALTHY_WRITER = Map.of("up", "1", TABLE.formatted("stopped"), "0",
             TABLE.formatted("failing"), "0", TABLE.formatted("errors_total"), "7");
@@ -93,6 +95,9 @@ class AlertIncidentsTest {
                 Incident.of("UncleanElection", UNCLEAN, "1"),
                 Incident.of("GroupBehind", SECONDS, "900"),
                 Incident.of("LagNotMeasured", "moldau_lag_age_seconds", "120"),
+                Incident.of("DiskSlow", FLUSH.formatted("0.50"), "80"),
+                Incident.of("DiskSlow", FLUSH.formatted("0.5"), "80"),
+                new Incident("a few flushes are slow", Set.of(), Map.of("0 " + FLUSH.formatted("0.99"), "300")),
                 Incident.of("LoopsBusy", IDLE, "0.05"),
                 Incident.of("FewFilesLeft", "process_open_fds", "950")));
         for (AlertRules.Alert each : AlertRules.ALL) {

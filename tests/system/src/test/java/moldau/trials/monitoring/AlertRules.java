@@ -15,6 +15,9 @@ final class AlertRules {
     /// Selects the processes of `moldau table run`.
     private static final String TABLE_WRITERS = "{job=~\"table-writer.*\"}";
 
+    /// Selects a summary's median, whose label Prometheus 3 shortens to 0.5.
+    static final String MEDIAN = "quantile=~\"0.50?\"";
+
     private static final String ACTIVE = "kafka_controller_kafkacontroller_activecontrollercount";
     private static final String MEMBERS = "kafka_consumergroup_members";
 
@@ -111,6 +114,8 @@ final class AlertRules {
                     "A registered broker is down. Run moldau cluster status, and unregister it if it is gone."),
             warning("ReplicasBehind", 10, "kafka_server_replicamanager_underreplicatedpartitions > 0",
                     "Partitions are under-replicated."),
+            warning("DiskSlow", 10, "moldau_disk_flush_ms{" + MEDIAN + "} > 50",
+                    "Writes wait over 50 ms for each flush in {{ $labels.directory }}. Run moldau doctor."),
             warning("LoopsBusy", 10, "kafka_network_socketserver_networkprocessoravgidlepercent < 0.2",
                     "The event loops are over 80% busy. Raise moldau.loops or add a broker."),
             warning("FewFilesLeft", 10, "process_open_fds" + NODES + " / process_max_fds > 0.9",

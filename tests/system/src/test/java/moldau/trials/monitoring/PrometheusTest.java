@@ -130,7 +130,8 @@ class PrometheusTest {
                 assertTrue(name.startsWith("moldau_table_") ? ofTheCode.contains(name) : !values(name).isEmpty(), name);
             }
         }
-        holding.remove("DiskFills");
+        // These two depend on the machine's disk.
+        holding.removeAll(List.of("DiskFills", "DiskSlow"));
         assertEquals(List.of("GroupFallsBehind", "GroupBehind"), holding);
     }
 

@@ -1,6 +1,7 @@
 package moldau.trials.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -77,6 +78,23 @@ class ConsoleApiTest {
     }
 
     @Test
+    void aBrokerWhoseWritesWaitForFlushesHasAFlushTime() throws IOException {
+        var settings = Map.of("bootstrap.servers", node.bootstrap());
+        try (var admin = ClusterAdmin.open(settings); var producer = Producer.open(settings)) {
+            admin.topics().create(new TopicSpec("safe", 1, (short) 1, Map.of("moldau.durability", "fsync")), false);
+            producer.send(new Event("safe", 0, System.currentTimeMillis(), null, new byte[9], List.of()));
+            producer.flush();
+        }
+
+        while (!get("/api/cluster").at("/nodes/0").has("flush")) Await.pause();
+
+        JsonNode flush = get("/api/cluster").at("/nodes/0/flush");
+        assertTrue(flush.get("directory").asText().startsWith(home.toString()), flush::toString);
+        double medianMs = flush.get("medianMs").asDouble();
+        assertTrue(medianMs > 0 && medianMs <= flush.get("p99Ms").asDouble(), flush::toString);
+    }
+
+    @Test
     void aBrokerThatIsGoneIsCountedAndNamed() throws IOException {
         try (var _ = TestNode.of(Map.of("node.id", "2", "process.roles", "broker",
                 "listeners", "PLAINTEXT://127.0.0.1:0", "controller.listener.names", "CONTROLLER",
@@ -84,6 +102,7 @@ class ConsoleApiTest {
                 "controller.quorum.bootstrap.servers", node.controller(), "log.dirs", home + "/second"),
                 get("/api/summary").get("cluster").asText())) {
             assertEquals("[]", summaryWith(2).get("down").toString());
+            assertFalse(get("/api/cluster").at("/nodes/1").has("flush"), "an idle broker has no flush time");
         }
 
         JsonNode summary = summaryWith(1);

@@ -117,6 +117,8 @@ public final class DoctorCommand {
         }
         atOnce(List.copyOf(reached.keySet()), broker -> LogCheck.of(requests, broker, reached.get(broker)))
                 .forEach(results -> results.forEach(this::print));
+        atOnce(List.copyOf(reached.keySet()), broker -> DiskCheck.of(requests, broker, reached.get(broker)))
+                .forEach(results -> results.forEach(this::print));
         // Any broker may be a transaction's coordinator, and one that was not reached has been reported.
         boolean hasReachedAll = !brokers.isEmpty() && reached.size() == brokers.size();
         if (hasReachedAll) TransactionCheck.of(admin, bootstrap).forEach(this::print);

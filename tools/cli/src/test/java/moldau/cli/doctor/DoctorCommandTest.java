@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("services")
 class DoctorCommandTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final String DISK = " disk of broker 1: ";
     private static final Map<String, Integer> PORTS = new HashMap<>();
     private static final List<Socket> HELD = new ArrayList<>();
 
@@ -148,7 +149,10 @@ class DoctorCommandTest {
         try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", at("GOOD")))) {
             for (Said said : List.of(doctor(at("GOOD")), trusting("TLS"), withPassword("PASSWORD", "right"))) {
                 assertEquals(Exit.OK, said.exit(), said::toString);
-                assertEquals(7, said.out().lines().filter(line -> line.startsWith("ok ")).count(), said::toString);
+                assertEquals(7, said.out().lines().filter(line -> line.startsWith("ok ") && !line.contains(DISK))
+                        .count(), said::toString);
+                // The verdict depends on this machine's disk.
+                assertTrue(said.out().contains(DISK + "A flush in " + directory + "/node takes "), said::toString);
             }
             assertEquals(List.of(), admin.topics().list());
             admin.groups().coordinator("group");

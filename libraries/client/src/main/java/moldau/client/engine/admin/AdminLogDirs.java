@@ -21,7 +21,11 @@ public final class AdminLogDirs {
     private final Links links;
 
     /// What a description has besides the size and the state of each directory.
-    public enum Detail { NONE, REPLICAS, REPLICAS_AND_FILE_SYSTEMS, DAMAGE }
+    public enum Detail {
+        NONE, REPLICAS, REPLICAS_AND_FILE_SYSTEMS, DAMAGE, FLUSH_TIMES,
+        /// The flush times, and that of a flush which the broker makes for this request.
+        PROBE
+    }
 
     AdminLogDirs(Links links) {
         this.links = links;
@@ -33,7 +37,12 @@ public final class AdminLogDirs {
 
     /// Describes the directories of each broker, with their replicas.
     public BulkCall<Integer, List<DescribeLogDirsResponse.LogDir>> describe(Collection<Integer> brokers) {
-        return describeRequest(Detail.REPLICAS).toEach(brokers).map((broker, answer) -> {
+        return describe(brokers, Detail.REPLICAS);
+    }
+
+    public BulkCall<Integer, List<DescribeLogDirsResponse.LogDir>> describe(
+            Collection<Integer> brokers, Detail detail) {
+        return describeRequest(detail).toEach(brokers).map((broker, answer) -> {
             Refused.check(answer.errorCode(), "broker " + broker, null);
             return answer.results();
         });
@@ -47,6 +56,8 @@ public final class AdminLogDirs {
             case REPLICAS -> ofReplicas;
             case REPLICAS_AND_FILE_SYSTEMS -> ofReplicas.withIncludeFileSystems(true);
             case DAMAGE -> ofDirectories.withIncludeDamage(true);
+            case FLUSH_TIMES -> ofDirectories.withIncludeFlushTimes(true);
+            case PROBE -> ofDirectories.withIncludeFlushTimes(true).withProbeDisks(true);
         };
         return AdminRequest.of(links, request, DescribeLogDirsResponse.class);
     }
