@@ -27,6 +27,11 @@ public final class OwnWatch {
     private static final long WORKING_NANOS_MIN = 2_000_000;
     /// A loop that works for so long without a look at its mailbox is taken to be spinning.
     private static final int ENDLESS_MS = 60_000;
+    /// A stall is still reported for so long after its end. Disks that stall together do not recover in the same
+    /// moment, and the controller must not take the last of them for the only one.
+    private static final int AFTERMATH_MS = 2_000;
+    /// It can be subtracted without overflow.
+    private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Clock clock;
     private final List<Probe> probes = new ArrayList<>();
@@ -37,9 +42,11 @@ public final class OwnWatch {
     /// Nothing before this counts, because the whole node was paused.
     private long awakeSinceMs = Long.MIN_VALUE;
     private long limpsSinceMs = Long.MAX_VALUE;
-    /// When an event loop was last found working, but a whole probe interval behind. The initial value can be
-    /// subtracted without overflow.
-    private long behindMs = Long.MIN_VALUE / 2;
+    /// When an event loop was last found working, but a whole probe interval behind.
+    private long behindMs = NEVER;
+    /// When a stall was last found that was long enough to be reported as [Symptom#STALLED], and its length by then.
+    private long stalledMs = NEVER;
+    private long stalledForMs;
 
     /// Something that writes are waiting for.
     ///
@@ -132,6 +139,7 @@ public final class OwnWatch {
 
     void forget(long nowMs) {
         awakeSinceMs = nowMs;
+        stalledMs = NEVER;
     }
 
     private boolean isWarm(Stall stall) {
@@ -153,8 +161,11 @@ public final class OwnWatch {
         long patienceMs = delays.patienceMs(nowMs);
         boolean isWarm = longest != null && isWarm(longest);
         if (forMs >= TIMEOUT_FACTOR * (isWarm ? patienceMs : AdaptiveTimeout.TIMEOUT_MS_MAX)) {
+            stalledMs = nowMs;
+            stalledForMs = forMs;
             return new Observation(id, epoch, Symptom.STALLED.code(), forMs, longest.what + " for " + forMs + " ms");
         }
+        if (nowMs - stalledMs < AFTERMATH_MS) return new Observation(id, epoch, Symptom.LATE.code(), stalledForMs, "");
         boolean isBusy = nowMs - behindMs < BUSY_MS;
         String limps = isBusy ? null : limping.get();
         limpsSinceMs = limps == null ? Long.MAX_VALUE : Math.min(limpsSinceMs, nowMs);

@@ -34,7 +34,9 @@ class OwnWatchTest {
 
         assertEquals(Symptom.LATE, after(1_000));
         assertEquals(Symptom.STALLED, after(1_250));
-        assertNull(after(1_500));
+        assertEquals(Symptom.LATE, after(1_500));
+        assertEquals(2_250, observation().forMs(), PULSE_MS);
+        assertNull(after(500));
     }
 
     @Test

@@ -22,6 +22,7 @@ final class PeerHealthReports {
     private static final int WITNESSES = 2;
 
     private final Map<Integer, Report> latest = new TreeMap<>();
+    private final RecentStalls stalls = new RecentStalls();
     private final IntPredicate isSuspect;
     private long begunMs;
 
@@ -55,7 +56,19 @@ final class PeerHealthReports {
                 grave.stream().filter(each -> before.stream().anyMatch(old -> isSame(old, each))).toList();
         long dueMs = Saturating.plus(nowMs, Math.max(0, request.nextWithinMs()));
         latest.put(broker.id(), new Report(broker.epoch(), nowMs, dueMs, all, confirmed));
+        // A broker reports itself as late after a stall, with its length. Stalls that go on count toward the limit.
+        if (about(broker, all) instanceof Observation own && Symptom.of(own.symptom()) == Symptom.LATE) {
+            stalls.hear(broker.id(), own.forMs(), nowMs);
+        }
         return confirmed.size() < grave.size();
+    }
+
+    /// Whether the broker has reported trouble of its own that is no worse than the [RecentStalls] of others. A new
+    /// controller first hears them all, because a stall of all disks may be why it was elected.
+    boolean mayBeUsual(BrokerImage broker, Evidence evidence, ClusterImage image, long nowMs) {
+        if (evidence.symptom != Symptom.STALLED && evidence.symptom != Symptom.SLOW_LEADER) return false;
+        return stalls.isUsual(broker.id(), evidence.forMs, nowMs) || witnesses(broker, image).stream()
+                .anyMatch(each -> each.hasFastFailover() && current(each, nowMs) == null && !isOverdue(each, nowMs));
     }
 
     /// The confirmed observations of the broker's latest heartbeat.

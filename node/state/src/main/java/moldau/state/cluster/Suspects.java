@@ -220,7 +220,8 @@ final class Suspects {
     private Evidence verdict(Scene scene, BrokerImage broker, long nowMs) {
         if (broker == null || !broker.isActive() || !broker.hasFastFailover()) return null;
         Evidence evidence = reports.against(broker, scene.image(), nowMs);
-        if (evidence == null || exceedsFailoverLimit(broker, evidence, scene.image(), nowMs)) return null;
+        if (evidence == null || reports.mayBeUsual(broker, evidence, scene.image(), nowMs)) return null;
+        if (exceedsFailoverLimit(broker, evidence, scene.image(), nowMs)) return null;
         // A healthy leader also reports itself as slow if its followers have died or stalled, and they must not get its
         // partitions.
         boolean mayBeLastAlive = evidence.symptom() == Symptom.SLOW_LEADER

@@ -182,6 +182,49 @@ class SuspectsTest {
     }
 
     @Test
+    void aStallCountsOnlyWhenItClearlyOutlastsTheRecentOnesOfOthers() {
+        three();
+        reportsOfItself(3, LATE, 3_000);
+        heard.put(3, List.of());
+        pass(60_000);
+
+        reportsOfItself(1, STALLED, 5_900);
+        assertEquals(Set.of(), fenced());
+        reportsOfItself(1, STALLED, 6_000);
+        assertEquals(Set.of(1), fenced());
+    }
+
+    @Test
+    void theStallsOfOthersExcuseNoMoreThanTenSeconds() {
+        three();
+        reportsOfItself(3, LATE, 60_000);
+        heard.put(3, List.of());
+        pass(BEAT_MS);
+
+        reportsOfItself(1, STALLED, 10_000);
+
+        assertEquals(Set.of(1), fenced());
+    }
+
+    @Test
+    void aBrokersOwnStallsAndOldOnesExcuseNothing() {
+        three();
+        reportsOfItself(3, LATE, 5_000);
+        heard.put(3, List.of());
+        pass(120_000);
+        reportsOfItself(1, LATE, 5_000);
+
+        reportsOfItself(1, STALLED, 2_000);
+
+        assertEquals(Set.of(1), fenced());
+    }
+
+    private void reportsOfItself(int broker, Symptom symptom, long forMs) {
+        heard.put(broker, List.of(observation(broker, symptom).withForMs(forMs)));
+        beat(broker);
+    }
+
+    @Test
     void aBrokerThatSaysItIsBusyIsLeftToItsOwnWatch() {
         three();
         observes(1, 1, LATE);
