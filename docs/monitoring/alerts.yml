@@ -222,6 +222,11 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "Partitions are under-replicated."}
+      - alert: DiskSlow
+        expr: moldau_disk_flush_ms{quantile=~"0.50?"} > 50
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Writes wait over 50 ms for each flush in {{ $labels.directory }}. Run moldau doctor."}
       - alert: LoopsBusy
         expr: kafka_network_socketserver_networkprocessoravgidlepercent < 0.2
         for: 10m

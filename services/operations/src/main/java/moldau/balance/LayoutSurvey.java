@@ -190,7 +190,8 @@ final class LayoutSurvey {
     }
 
     /// Whether a resource turns on one of the guarantees. A hidden value counts as on, because Apache Kafka hides the
-    /// value of a setting that it does not know. A default asks for nothing, or Apache Kafka's brokers would get no topic.
+    /// value of a setting that it does not know. A default asks for nothing, or Apache Kafka's brokers would get
+    /// no topic.
     ///
     /// @param guarantees settings, each with the value that turns it off
     static boolean asksFor(Map<String, String> guarantees, DescribeConfigsResponse.Resource resource) {
