@@ -69,7 +69,7 @@ sections:
         purpose: The broker lets its followers catch up before a planned change of leader.
         apache: Its leaders are replaced at once.
       - names: [moldau.internal.flush 1]
-        code: [moldau.internal.flush, moldau.internal.flush 1]
+        code: [moldau.internal.flush 1]
         since: 2.0.0
         purpose: >-
           The broker always flushes the internal topics. Beside a Moldau broker that lacks this feature, they get the

@@ -13,7 +13,6 @@ import moldau.broker.config.TieringSettings;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.logging.Seldom;
 import moldau.broker.partition.GuardedJob;
-import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.log.tier.TierCatalog;

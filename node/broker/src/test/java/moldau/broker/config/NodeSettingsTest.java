@@ -27,15 +27,6 @@ class NodeSettingsTest {
             + "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT\n";
 
     @Test
-    void aNodeWithItsOwnFileSyncs() {
-        NodeSettings node = Nodes.read(Map.of("process.roles", "broker", "node.id", "2",
-                "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "1@127.0.0.1:9093"));
-
-        assertEquals(LogSettings.Durability.FSYNC, TopicConfigs.log(
-                TopicConfigs.effective(ConfigLayers.of(node), Map.of())).durability());
-    }
-
-    @Test
     void aNodeThatWasToldNothingIsSingleOnLoopbackAndSyncs() {
         NodeSettings node = Nodes.development(Map.of());
 
@@ -87,11 +78,11 @@ class NodeSettingsTest {
     }
 
     @Test
-    void aFileMeansReplicatedUnlessItSaysOtherwise() {
+    void aFileThatSetsNothingMeansKafkasDefaultsAndFlushes() {
         NodeSettings node = read(BOTH + TWO + BOOTSTRAP);
 
-        assertEquals(LogSettings.DEFAULT, TopicConfigs.log(
-                TopicConfigs.effective(ConfigLayers.of(node), Map.of())));
+        assertEquals(LogSettings.DEFAULT.withFlush(Long.MAX_VALUE, Long.MAX_VALUE, LogSettings.Durability.FSYNC),
+                TopicConfigs.log(TopicConfigs.effective(ConfigLayers.of(node), Map.of())));
     }
 
     @Test

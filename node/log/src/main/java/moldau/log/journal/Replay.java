@@ -34,7 +34,9 @@ public final class Replay {
     public static void run(Disk disk, List<Path> logs) {
         var replay = new Replay(disk);
         logs.forEach(replay::findKeys);
-        JournalFiles.in(disk).forEach(replay::replay);
+        List<Path> files = JournalFiles.in(disk);
+        if (files.isEmpty() && replay.keyFiles.isEmpty()) return;
+        files.forEach(replay::replay);
         SyncBatch.runAll(disk, List.copyOf(replay.written));
         JournalFiles.deleteAll(disk);
         // No entry is left, so a key that a power failure brings back does no harm.

@@ -10,6 +10,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import moldau.base.Disk;
 import moldau.base.Path;
+import moldau.base.sim.SimDisk;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.trials.simulation.Profile.Shape;
 import moldau.wire.Errors;
@@ -144,7 +145,14 @@ class FlushedTopicTest extends ReplicasFixture {
     private boolean isFlushed(String topic) {
         int size = (int) size(partition(topic).leader(), topic);
         return IntStream.of(1, 2, 3)
-                .allMatch(id -> disk(id).readPlatter(segment(topic), 0, ByteBuffer.allocate(size)) == size);
+                .allMatch(id -> isDurable(disk(id), segment(topic), size));
+    }
+
+    /// Whether each byte is on the platter, in its segment or in the journal.
+    private static boolean isDurable(SimDisk disk, Path segment, int size) {
+        int flushed = Math.max(0, disk.readPlatter(segment, 0, ByteBuffer.allocate(size)));
+        JournaledBytes journaled = JournaledBytes.of(disk, segment);
+        return IntStream.range(flushed, size).allMatch(at -> journaled.read(at, ByteBuffer.allocate(1)));
     }
 
     private long size(int broker, String topic) {
@@ -207,8 +215,11 @@ class FlushedTopicTest extends ReplicasFixture {
     @SuppressWarnings("unchecked")
     private <A> A insist(String coordinators, Request request, ToIntFunction<A> error) {
         for (int attempt = 0; ; attempt++) {
-            A answer = (A) ask(partition(coordinators).leader(), request);
-            int code = error.applyAsInt(answer);
+            // A power failure leaves a dead connection behind.
+            var asked = post(partition(coordinators).leader(), request).exceptionally(_ -> null);
+            await(asked::isDone);
+            A answer = (A) asked.join();
+            int code = answer == null ? Errors.NETWORK_EXCEPTION : error.applyAsInt(answer);
             if (code == Errors.NONE) return answer;
             assertTrue(attempt < 100, Errors.name((short) code));
             universe.run(SECOND / 10);
