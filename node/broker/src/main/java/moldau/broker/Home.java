@@ -103,7 +103,7 @@ final class Home {
         } catch (DiskFault fault) {
             boolean isFull = fault.kind() == DiskFault.Kind.FULL;
             String why = fault.getMessage() + (isFull ? NO_ROOM_FOR_REPLAY : "");
-            if (hasMetadata) throw isFull ? new DirectoryRefused(why) : fault;
+            if (hasMetadata) throw isFull ? new DirectoryRefused(why, fault) : fault;
             LOG.error("Log directory {} is offline: {}", ready.disk().dir(), why);
             ready.disk().unlock();
             return null;

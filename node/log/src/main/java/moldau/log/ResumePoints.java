@@ -18,6 +18,9 @@ public final class ResumePoints {
     private static final int BYTES_MIN = 64 << 10;
     /// In a log with very small segments, this fraction of a segment is enough.
     private static final int SEGMENT_SHARE = 64;
+    /// The journal does not move the recovery point, and a recovery keeps the batches behind a corrupt one only below
+    /// it. So a few bytes that went through the journal are due too, after so many times the age.
+    private static final int JOURNALED_AGES = 10;
     private static final long NEVER = Long.MIN_VALUE;
 
     private final Log log;
@@ -53,7 +56,9 @@ public final class ResumePoints {
         else if (behindSinceMs == NEVER) behindSinceMs = nowMs;
         long bytesMin = Math.max(Math.min(BYTES_MIN, log.settings().segmentBytes() / SEGMENT_SHARE),
             (long) log.producerCount() * ProducerSnapshot.ENTRY_BYTES);
-        return bytes > bytesMin && nowMs - behindSinceMs >= ageMs ? bytes : 0;
+        if (bytes > bytesMin) return nowMs - behindSinceMs >= ageMs ? bytes : 0;
+        boolean isOnlyJournaled = bytes > 0 && log.durableEnd() > log.recoveryPoint();
+        return isOnlyJournaled && (nowMs - behindSinceMs) / JOURNALED_AGES >= ageMs ? bytes : 0;
     }
 
     /// Captures the end of the log. The caller has the log flushed, runs the result, and then calls [#ended]. It does

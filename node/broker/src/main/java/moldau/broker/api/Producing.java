@@ -336,6 +336,9 @@ final class Producing implements Shard.Written {
                 partition.whenCommitted(lastOffset + 1, this);
             } else if (body.acks() == NONE) {
                 done(this);
+            } else if (partition.isLeader() && partition.leading().replicas().replicas().length == 1) {
+                // In Apache Kafka, the only replica has committed what it acknowledges, and clients read it at once.
+                partition.whenCommitted(lastOffset + 1, this);
             } else {
                 partition.shard().writeGate().whenSafe(partition, lastOffset + 1, this);
             }

@@ -26,9 +26,9 @@ final class FlushTimes {
     private final Map<LogDir, Awaited> awaited = new ConcurrentHashMap<>();
 
     /// Allocates only for a directory's first flush.
-    void add(Partition partition, long nanos) {
+    void add(Partition partition, long nanos, boolean isAwaited) {
         all.add(nanos);
-        if (!partition.syncing().isAwaited()) return;
+        if (!isAwaited) return;
         long nowNanos = partition.shard().clock().nowNanos();
         Awaited times = awaited.get(partition.directory());
         if (times == null) {

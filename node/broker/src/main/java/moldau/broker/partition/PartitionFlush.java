@@ -19,6 +19,8 @@ final class PartitionFlush {
     /// Each of the two is null if its log has nothing to flush.
     private final Flush ofLog;
     private final Flush ofFuture;
+    /// False for a flush that only moves the recovery point.
+    private final boolean isAwaited;
     private RuntimeException failure;
     /// A failure of the future replica's directory does not take the partition offline.
     private DiskFault futureFailure;
@@ -30,6 +32,7 @@ final class PartitionFlush {
         this.shard = partition.shard();
         this.future = partition.move();
         Log log = partition.log();
+        this.isAwaited = partition.syncing().isAwaited() && log.durableEnd() < log.endOffset();
         boolean isTwin = future != null && future.isTwin();
         Journal journal = partition.syncing().isAwaited() && !isTwin ? shard.journal(directory()) : null;
         int bytes = journal != null && mayUseJournal ? log.bytesForJournal(shard.wallMs()) : -1;
@@ -116,7 +119,7 @@ final class PartitionFlush {
     void apply() {
         if (ofLog != null && shard.journal(directory()) instanceof Journal journal) fail(journal.fault());
         boolean hasFlushed = entry != null ? entry.isDurable() : ofLog != null && failure == null;
-        if (hasFlushed) shard.traffic().flushed(partition, tookNanos);
+        if (hasFlushed) shard.traffic().flushed(partition, tookNanos, isAwaited);
         if (partition.isGone()) return;
         if (failure != null) {
             shard.broken(partition, failure);

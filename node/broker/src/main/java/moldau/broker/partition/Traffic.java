@@ -206,8 +206,10 @@ public final class Traffic {
     }
 
     /// A flush of the partition's log has taken so long.
-    public void flushed(Partition partition, long nanos) {
-        flushes.add(partition, nanos);
+    ///
+    /// @param isAwaited whether writes have waited for it
+    public void flushed(Partition partition, long nanos, boolean isAwaited) {
+        flushes.add(partition, nanos, isAwaited);
     }
 
     /// The durations in nanoseconds of the flushes that writes have waited for within the last minute. Call it only on

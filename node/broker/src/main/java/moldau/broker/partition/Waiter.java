@@ -13,7 +13,8 @@ public interface Waiter {
         return false;
     }
 
-    /// False for a write with `acks=1`, which waits only while its leader may have been replaced.
+    /// False for a write with `acks=1`, which waits only while its leader may have been replaced, or for the flush of
+    /// its only replica.
     default boolean wantsAll() {
         return true;
     }

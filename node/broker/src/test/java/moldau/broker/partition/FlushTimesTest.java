@@ -11,7 +11,6 @@ import moldau.base.metrics.HistogramSnapshot;
 import moldau.base.metrics.Readings;
 import moldau.base.metrics.Recent;
 import moldau.base.sim.Weather;
-import moldau.log.LogSettings;
 import org.junit.jupiter.api.Test;
 
 class FlushTimesTest {
@@ -21,10 +20,8 @@ class FlushTimesTest {
     private final TwoLoops broker = new TwoLoops(1, Weather.CALM);
     private final Traffic traffic = new Traffic();
 
-    private void flushed(LogSettings.Durability durability, long ms) {
-        Partition partition = broker.shard(0).partition(TwoLoops.TOPIC, 0);
-        partition.log().settings(LogSettings.DEFAULT.withFlush(Long.MAX_VALUE, Long.MAX_VALUE, durability));
-        traffic.flushed(partition, ms * MILLI);
+    private void flushed(boolean isAwaited, long ms) {
+        traffic.flushed(broker.shard(0).partition(TwoLoops.TOPIC, 0), ms * MILLI, isAwaited);
     }
 
     private Map<LogDir, HistogramSnapshot> recent() {
@@ -39,8 +36,8 @@ class FlushTimesTest {
 
     @Test
     void aDirectoryHasTheFlushesThatWritesWaitFor() {
-        for (int i = 0; i < 98; i++) flushed(LogSettings.Durability.FSYNC, 2);
-        for (int i = 0; i < 2; i++) flushed(LogSettings.Durability.FSYNC, 40);
+        for (int i = 0; i < 98; i++) flushed(true, 2);
+        for (int i = 0; i < 2; i++) flushed(true, 40);
 
         HistogramSnapshot times = recent().get(TwoLoops.DIR);
         assertEquals(2, times.quantile(0.5) / MILLI, 2 / 8.0);
@@ -51,7 +48,7 @@ class FlushTimesTest {
 
     @Test
     void aFlushInTheBackgroundCountsOnlyInKafkasMetric() {
-        flushed(LogSettings.Durability.REPLICATED, 900);
+        flushed(false, 900);
 
         assertEquals(Map.of(), recent());
         assertFalse(metrics().contains("moldau_disk_flush_ms"), this::metrics);

@@ -42,7 +42,6 @@ final class Space {
     /// All that exist, by their numbers.
     private final Map<Integer, Slot> files = new TreeMap<>();
     private int writing;
-    private long roomBytes;
     private boolean isMaking;
     private int refusalsUntilAttempt;
     /// The bytes that each segment has got since the last round began.
@@ -121,7 +120,6 @@ final class Space {
         for (Entry each : entries) unsynced.computeIfAbsent(each.key, _ -> new long[1])[0] += each.bytes.bytes();
         slot.position += blockBytes;
         slot.isWritten = true;
-        roomBytes -= blockBytes;
         if (round != null) round.writtenBytes += blockBytes;
         if (roomIn(slot) == 0) {
             giveUp(slot);
@@ -141,7 +139,6 @@ final class Space {
 
     private void close(Slot slot, State from) {
         slot.change(from, State.FULL);
-        roomBytes -= roomIn(slot);
         full.add(slot);
     }
 
@@ -170,7 +167,13 @@ final class Space {
         refusalsUntilAttempt = Math.max(0, refusalsUntilAttempt - entries);
     }
 
+    /// Files of one age expire together, so their room does not count once they are close to it.
     private boolean isShortOfRoom() {
+        long roomBytes = 0;
+        for (Slot each : files.values()) {
+            boolean takesBlocks = each.state == State.OPEN || each.state == State.WRITING;
+            if (takesBlocks && each.ticks < EXPIRY_TICKS - 1) roomBytes += roomIn(each);
+        }
         return roomBytes < fileBytes + fileBytes / 2;
     }
 
@@ -195,7 +198,6 @@ final class Space {
 
     private void free(Slot slot) {
         slot.position = 0;
-        roomBytes += fileBytes;
         open.addLast(slot);
     }
 

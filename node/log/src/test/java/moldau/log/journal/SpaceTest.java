@@ -54,6 +54,30 @@ class SpaceTest {
         assertEquals(0, space.beginFile());
     }
 
+    /// A new file takes as long as ten blocks do.
+    @ParameterizedTest
+    @ValueSource(ints = {20, 240})
+    void filesAreReplacedBeforeTheyExpire(int segments) {
+        List<Key> keys = IntStream.range(0, segments).mapToObj(i -> new Key(new Path(i + ".log"), i)).toList();
+        makeFiles();
+        int making = -1;
+        int deleted = 0;
+        for (int block = 0; block < 20_000; block++) {
+            Space.Slot slot = space.take(1);
+            assertNotNull(slot, "block " + block);
+            Entry entry = new Entry(keys.get(block % segments), new Bytes(null, 0, 200), 0);
+            space.wrote(slot, Block.PAGE_BYTES, List.of(entry));
+            if (block % 1_000 == 999) space.tick();
+            if (block % 10 == 0) {
+                if (making >= 0) space.endFile(making, true);
+                making = space.beginFile();
+            }
+            if (space.beginBatch() != null) space.endBatch();
+            for (int number; (number = space.beginDeletion()) >= 0; deleted++) space.endDeletion(number);
+        }
+        assertTrue(deleted >= 8, deleted + " files were deleted");
+    }
+
     /// A batch takes as long as some blocks do. It covers only the entries that were written before it began.
     @ParameterizedTest
     @ValueSource(ints = {1, 100, 3_000})

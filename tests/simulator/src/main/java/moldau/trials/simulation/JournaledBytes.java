@@ -39,6 +39,15 @@ final class JournaledBytes {
         return found;
     }
 
+    /// Returns the segment's bytes as the replay would leave them.
+    ByteBuffer replayedOver(ByteBuffer segment) {
+        int size = segment.limit();
+        for (Piece each : pieces) size = Math.max(size, each.position + each.bytes.limit());
+        ByteBuffer replayed = ByteBuffer.allocate(size).put(0, segment, 0, segment.limit());
+        for (Piece each : pieces) replayed.put(each.position, each.bytes, 0, each.bytes.limit());
+        return replayed;
+    }
+
     /// Fills `into` if one entry has all those bytes, as it has for every batch that begins in it.
     boolean read(int position, ByteBuffer into) {
         for (Piece each : pieces) {

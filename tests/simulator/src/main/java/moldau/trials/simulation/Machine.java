@@ -16,6 +16,7 @@ import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.metadata.Directories;
+import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
 import moldau.client.TopicPartition;
@@ -202,6 +203,11 @@ final class Machine implements Resident {
             node = Node.launch(world, settingsOf(lives++), "");
         } catch (DiskFault sick) {
             reached.saw("a node could not start");
+            giveUp(world);
+            return;
+        } catch (DirectoryRefused refused) {
+            if (!(refused.getCause() instanceof DiskFault)) throw refused;
+            reached.saw("a node had no room to replay its journal");
             giveUp(world);
             return;
         } catch (SettingsRefused refused) {

@@ -105,8 +105,13 @@ final class UncleanLedger {
     private SequencedSet<Stored> log(int broker) {
         Machine machine = cluster.machine(broker);
         var all = new LinkedHashSet<Stored>();
-        LogFiles.read(machine, machine.home(name, null)).files().forEach((file, bytes) -> {
-            if (file.endsWith(".log")) read(bytes, all);
+        Machine.Home home = machine.home(name, null);
+        LogFiles.read(machine, home).files().forEach((file, bytes) -> {
+            if (!file.endsWith(".log")) return;
+            // A broker that has lost its power has yet to replay its journal.
+            JournaledBytes journaled = machine.isReady() ? JournaledBytes.NONE
+                    : machine.look(() -> JournaledBytes.of(home.disk(), home.directory().child(file)));
+            read(journaled.replayedOver(bytes), all);
         });
         return all;
     }

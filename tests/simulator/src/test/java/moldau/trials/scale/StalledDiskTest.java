@@ -118,6 +118,22 @@ class StalledDiskTest {
         TwoDiskCluster.assertWritten(cluster.await(waiting));
     }
 
+    /// Otherwise the end offset would lack an acknowledged record, which it never does in Apache Kafka.
+    @Test
+    void theOnlyReplicaAcknowledgesAWriteWithAcksOneWhenItIsFlushed() {
+        List<Integer> onStalled = cluster.storedIn(stalled, synced);
+        TwoDiskCluster.assertWritten(
+                cluster.await(cluster.send(1, plain, cluster.storedIn(stalled, plain), null, Head.DEFAULT, 1)));
+        var waiting = cluster.send(1, synced, onStalled, null, Head.DEFAULT, 1);
+        cluster.universe.run(SECOND);
+
+        assertFalse(waiting.isDone());
+        stalled.ills().heal();
+        TwoDiskCluster.assertWritten(cluster.await(waiting));
+        assertEquals(Collections.nCopies(onStalled.size(), 2L),
+                cluster.await(cluster.deleteRecords(1, synced, onStalled)));
+    }
+
     @Test
     void recordsOnTheOtherDiskCanBeDeleted() {
         List<Integer> onStalled = cluster.storedIn(stalled, plain);

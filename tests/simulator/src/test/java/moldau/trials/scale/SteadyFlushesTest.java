@@ -11,6 +11,7 @@ import moldau.base.sim.Chance;
 import moldau.base.sim.SimDisk;
 import moldau.log.Log;
 import moldau.log.LogSettings;
+import moldau.log.Logs;
 import moldau.log.OpeningHints;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.TopicImage;
@@ -39,6 +40,24 @@ class SteadyFlushesTest {
             assertEquals(0, recover(killed, partition).recovered().scannedBytes());
             assertEquals(2, recover(withoutPower, partition).endOffset());
         }
+    }
+
+    @Test
+    void aFewBytesThatWentThroughTheJournalMoveTheRecoveryPointInTheEnd() {
+        cluster = new TwoDiskCluster(1, 1);
+        cluster.start();
+        topic = cluster.create("quiet", 2, "moldau.durability=fsync");
+        for (int i = 0; i < 5; i++) {
+            cluster.produce(1, topic, cluster.ledBy(1, topic));
+            cluster.universe.run(SECOND);
+        }
+        SimDisk disk = cluster.disk(1, A);
+        var quiet = new TopicPartition("quiet", cluster.storedIn(disk, topic).getFirst());
+
+        cluster.universe.run(120 * SECOND);
+        assertTrue(new Logs(disk).read(Logs.Checkpoint.RECOVERY_POINT).get(quiet) < 5);
+        cluster.universe.run(300 * SECOND);
+        assertEquals(5, new Logs(disk).read(Logs.Checkpoint.RECOVERY_POINT).get(quiet));
     }
 
     @Test
@@ -82,9 +101,9 @@ class SteadyFlushesTest {
     }
 
     private long syncsOfTenSeconds(int loops) {
-        fill(loops, 400);
+        fill(loops, 800);
         cluster.host(1).lagDisks(SECOND / 10);
-        cluster.universe.run(35 * SECOND);
+        cluster.universe.run(31 * SECOND);
         long before = cluster.disk(1, A).syncs() + cluster.disk(1, B).syncs();
         cluster.universe.run(10 * SECOND);
         return cluster.disk(1, A).syncs() + cluster.disk(1, B).syncs() - before;

@@ -162,12 +162,17 @@ final class TwoDiskCluster {
 
     CompletableFuture<Response> send(
             int broker, TopicImage topic, List<Integer> partitions, String transactionalId, Head head) {
+        return send(broker, topic, partitions, transactionalId, head, -1);
+    }
+
+    CompletableFuture<Response> send(
+            int broker, TopicImage topic, List<Integer> partitions, String transactionalId, Head head, int acks) {
         var rows = partitions.stream().map(each -> {
             var builder = new BatchBuilder();
             builder.append(host(broker).clock().wallMs(), new byte[1], new byte[10]);
             return new ProduceRequest.Partition(each, builder.build(head));
         }).toList();
-        return ask(broker, new ProduceRequest(transactionalId, (short) -1, TIMEOUT_MS,
+        return ask(broker, new ProduceRequest(transactionalId, (short) acks, TIMEOUT_MS,
                 List.of(new ProduceRequest.Topic(topic.name(), topic.id(), rows))));
     }
 

@@ -48,7 +48,9 @@ final class DiskCheck {
             text += " In the last minute, the flushes of writes took " + millis(directory.flushMedianNanos())
                     + " (median) and " + millis(directory.flushP99Nanos()) + " (99th percentile).";
         }
-        if (directory.probeNanos() < SLOW_NANOS) return CheckResult.ok(step, text);
+        if (Math.max(directory.probeNanos(), directory.flushMedianNanos()) < SLOW_NANOS) {
+            return CheckResult.ok(step, text);
+        }
         return CheckResult.warning(step, text + " That is slow, and each write with moldau.durability=fsync waits"
                 + " for it.", "Use a faster disk, raise the volume's IOPS or throughput, or move other load off it."
                 + " moldau.durability=replicated avoids the wait, but a power failure of all replicas then loses"

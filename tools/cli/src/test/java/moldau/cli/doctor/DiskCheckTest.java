@@ -48,6 +48,13 @@ class DiskCheckTest {
     }
 
     @Test
+    void aDiskThatIsSlowOnlyUnderLoadGetsAWarning() {
+        var loaded = DATA.withProbeNanos(1_000_000).withFlushMedianNanos(24_000_000).withFlushP99Nanos(90_000_000);
+
+        assertEquals(Status.WARNING, DiskCheck.judge("disk", loaded).status());
+    }
+
+    @Test
     void aDiskThatWasNotMeasuredHasNoTime() {
         assertVerdict(Status.WARNING, "No flush was measured in /data: the disk is nearly full.",
                 DATA.withProbeFailure("the disk is nearly full"));
