@@ -155,6 +155,10 @@ final class SimLoop implements Loop {
 
     @Override
     public void insist(Task task) {
+        if (world.heldMail() != null) {
+            world.heldMail().add(() -> insist(task));
+            return;
+        }
         if (!world.isAlive() || post(task)) return;
         happen(world.universe().nowNanos() + LATE_NANOS, task);
     }

@@ -1,10 +1,12 @@
 package moldau.base.sim;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import moldau.base.LogDir;
 import moldau.base.Loop;
+import moldau.base.Task;
 import moldau.base.Work;
 
 /// A pretended pool: a job waits for a while, happens at one moment, and is answered after another
@@ -67,13 +69,21 @@ final class SimWork implements Work {
                 return;
             }
             RuntimeException failure = null;
+            // A job that tells the loops by itself, as a journal's writer does, must feel all of a slow disk's lag too.
+            var mail = new ArrayList<Task>(0);
+            if (item.answerOn == null && world.host().diskLagNanos() > 0) world.holdMailIn(mail);
             try {
                 item.job.run();
             } catch (RuntimeException e) {
                 failure = e;
+            } finally {
+                world.holdMailIn(null);
             }
             RuntimeException thrown = failure;
-            after(() -> finish(item, thrown));
+            after(() -> {
+                mail.forEach(Task::run);
+                finish(item, thrown);
+            });
         });
     }
 
@@ -90,7 +100,7 @@ final class SimWork implements Work {
         }
     }
 
-    private void after(moldau.base.Task task) {
+    private void after(Task task) {
         Universe universe = world.universe();
         long stalledUntil = service == null ? world.host().stalledUntilNanos() : service.stalledUntilNanos();
         long typical = service == null ? world.host().workNanos() : service.delayNanos();

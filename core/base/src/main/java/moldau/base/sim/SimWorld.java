@@ -14,6 +14,7 @@ import moldau.base.MemoryShares;
 import moldau.base.MemoryUse;
 import moldau.base.Network;
 import moldau.base.Random;
+import moldau.base.Task;
 import moldau.base.Witness;
 import moldau.base.Work;
 import moldau.base.World;
@@ -32,6 +33,8 @@ public sealed class SimWorld implements World permits SteppedSimWorld {
     private final Witness witness;
     private boolean alive = true;
     private int longestLane;
+    /// Null unless the job that is running must not be heard yet.
+    private List<Task> heldMail;
 
     SimWorld(SimHost host, int life, int loops) {
         Universe universe = host.universe();
@@ -157,5 +160,15 @@ public sealed class SimWorld implements World permits SteppedSimWorld {
         universe().after(0, () -> {
             throw new IllegalStateException("contained on " + host + ": " + bug, bug);
         });
+    }
+
+    /// @param mail gets what is sent to the loops from now on; null to end that
+    void holdMailIn(List<Task> mail) {
+        heldMail = mail;
+    }
+
+    /// @return null unless mail is being held
+    List<Task> heldMail() {
+        return heldMail;
     }
 }
