@@ -169,7 +169,8 @@ final class BrokerSide {
             if (why instanceof DiskFault) failures.directoryFailed(directory, why);
             else needs.containment().report(Containment.Part.JOB, "journal of " + directory, why);
         };
-        this.journals = new Journals(world, directories, ofJournals);
+        this.journals = new Journals(
+                world, directories, settings.get(BrokerLogSettings.LOG_RETENTION_CHECK_INTERVAL_MS), ofJournals);
         var shards = new Shard[world.loops().count()];
         for (int i = 0; i < shards.length; i++) {
             shards[i] = new Shard(world.loops().data(i), world.clock(), world.work(), world.witness(), throttles,

@@ -33,7 +33,7 @@ final class JournaledLog {
         world = universe.host("broker").boot(1);
         disk = (SimDisk) world.disk(new LogDir("/data"));
         disk.journalFileBytes(16 << 10);
-        journal = new Journal(world, disk, failures::add);
+        journal = new Journal(world, disk, Long.MAX_VALUE, failures::add);
         log = Written.create(disk, SETTINGS);
     }
 
@@ -101,6 +101,6 @@ final class JournaledLog {
         journal.delete();
         new Logs(disk).markClean(1);
         log = recovered(disk);
-        journal = new Journal(world, disk, failures::add);
+        journal = new Journal(world, disk, Long.MAX_VALUE, failures::add);
     }
 }

@@ -11,11 +11,13 @@ import moldau.log.journal.Journal;
 public final class Journals {
     private final Map<LogDir, Journal> all = new HashMap<>();
 
+    /// @param retentionCheckMs `log.retention.check.interval.ms`, which is how long users expect an erasure to take
     /// @param failures hears of a fault of a disk, and of a bug
-    public Journals(World world, List<DataDirectory> directories, LogOpener.Failures failures) {
+    public Journals(World world, List<DataDirectory> directories, long retentionCheckMs, LogOpener.Failures failures) {
         for (DataDirectory each : directories) {
             if (each.disk().journalFileBytes() == 0) continue;
-            all.put(each.disk().dir(), new Journal(world, each.disk(), why -> failures.failed(each, why)));
+            all.put(each.disk().dir(),
+                    new Journal(world, each.disk(), retentionCheckMs, why -> failures.failed(each, why)));
         }
     }
 

@@ -26,7 +26,9 @@ public final class Journal {
     private static final int BLOCKS_PER_FILE_MIN = 4;
     /// From this share of a file on, which is 128 KiB, a flush of the segment costs less than writing the bytes twice.
     private static final int ENTRIES_PER_FILE_MIN = 32;
-    private static final long TICK_MS = 60_000;
+    private static final long TICK_MS_MAX = 60_000;
+    /// Every expiry of a file syncs all segments that have entries in it.
+    private static final long TICK_MS_MIN = 2_000;
 
     private final Disk disk;
     private final Clock clock;
@@ -35,6 +37,7 @@ public final class Journal {
     private final Work background;
     private final Consumer<RuntimeException> failed;
     private final int fileBytes;
+    private final long tickMs;
     private final JournalFiles files;
 
     // The monitor guards these.
@@ -56,8 +59,9 @@ public final class Journal {
     private record Load(List<Waiting> all, Space.Slot slot, ByteBuffer buffer) {}
 
     /// @param disk one that has [Disk#journalFileBytes]
+    /// @param copiesLiveMs how long the copy of a record should stay at most
     /// @param failed hears, on any thread, of a fault of the disk or a bug, after which all entries are refused
-    public Journal(World world, Disk disk, Consumer<RuntimeException> failed) {
+    public Journal(World world, Disk disk, long copiesLiveMs, Consumer<RuntimeException> failed) {
         this.disk = disk;
         this.clock = world.clock();
         this.random = world.random();
@@ -66,6 +70,9 @@ public final class Journal {
         this.failed = failed;
         this.fileBytes = disk.journalFileBytes();
         assert fileBytes >= BLOCKS_PER_FILE_MIN * Block.PAGE_BYTES && Integer.bitCount(fileBytes) == 1 : fileBytes;
+        // The small files of a simulated disk age as much faster.
+        long tickMsMax = TICK_MS_MAX * fileBytes / Disk.JOURNAL_FILE_BYTES_MAX;
+        this.tickMs = Math.min(Math.max(copiesLiveMs / Space.LIFE_TICKS, TICK_MS_MIN), tickMsMax);
         this.files = new JournalFiles(disk, fileBytes);
         this.space = new Space(fileBytes);
     }
@@ -202,9 +209,8 @@ public final class Journal {
         });
     }
 
-    /// The small files of a simulated disk age as much faster.
     private void tickLater(Loop loop) {
-        loop.at(clock.nanosIn(TICK_MS * fileBytes / Disk.JOURNAL_FILE_BYTES_MAX), () -> tick(loop));
+        loop.at(clock.nanosIn(tickMs), () -> tick(loop));
     }
 
     private synchronized void tick(Loop loop) {

@@ -33,6 +33,7 @@ final class Space {
     private static final int REFUSALS_PER_ATTEMPT = 1024;
     /// At this age a file takes no more blocks. One tick later, its round waits no longer.
     private static final int EXPIRY_TICKS = 4;
+    static final int LIFE_TICKS = EXPIRY_TICKS + 1;
 
     private final int fileBytes;
     /// The one that was written last comes first, so that one file after the other fills.
@@ -217,7 +218,7 @@ final class Space {
     }
 
     private static boolean isOverdue(List<Slot> slots) {
-        for (Slot each : slots) if (each.ticks > EXPIRY_TICKS) return true;
+        for (Slot each : slots) if (each.ticks >= LIFE_TICKS) return true;
         return false;
     }
 

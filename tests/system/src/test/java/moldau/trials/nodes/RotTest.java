@@ -128,6 +128,10 @@ class RotTest {
             Path log = log("broker2");
             byte[] written = Files.readAllBytes(log);
             brokers.broker(2).kill();
+            // The journal's copy would mend the byte before the log is read.
+            try (var journal = Files.newDirectoryStream(log.getParent().getParent(), "moldau-journal-*")) {
+                for (Path each : journal) Files.delete(each);
+            }
             spoil(log, written.length / 2, 1);
 
             brokers.broker(2).start();
