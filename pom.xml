@@ -78,8 +78,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
-    <!-- Build steps start this program. A bare name is looked up in the toolchain. -->
-    <java.program>java</java.program>
+    <!-- Build steps start this program, because the `java` on the PATH may be older. -->
+    <java.program>${java.home}/bin/java</java.program>
 
     <!-- What we stand on: docs/internals/decisions names each choice. -->
     <zstd.version>1.6.0-3</zstd.version>
@@ -87,24 +87,26 @@
     <snappy.version>1.1.10.13</snappy.version>
     <maxmind-db.version>4.2.0</maxmind-db.version>
     <re2j.version>1.9</re2j.version>
+    <!-- This is Apache Kafka's version: groups store its hashes. -->
     <hash4j.version>0.22.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <jackson.version>3.3.1</jackson.version>
     <jetty.version>12.1.16</jetty.version>
-    <nimbus-jose.version>10.11.1</nimbus-jose.version>
+    <nimbus-jose.version>10.11.2</nimbus-jose.version>
     <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
     <avro.version>1.12.2</avro.version>
+    <!-- Later versions need Jackson 3, and Avro brings Jackson 2. -->
     <json-schema.version>2.0.8</json-schema.version>
     <squareup-wire.version>7.2.2</squareup-wire.version>
     <protobuf.version>4.37.1</protobuf.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
     <gson.version>2.15.0</gson.version>
-    <msgpack.version>0.9.12</msgpack.version>
+    <msgpack.version>0.9.15</msgpack.version>
     <!-- Later versions withdraw the lenient reading of misplaced quotes, which imports rely on. -->
     <fastcsv.version>4.3.0</fastcsv.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
     <iceberg.version>1.12.0</iceberg.version>
     <!-- This is Apache Kafka's version: programs' RocksDBConfigSetters link to it, and a downgrade must open the stores. -->
     <rocksdb.version>10.1.3</rocksdb.version>
@@ -115,7 +117,7 @@
     <kerby.version>2.1.2</kerby.version>
     <archunit.version>1.5.1</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <spring-kafka.version>4.2.0</spring-kafka.version>
+    <spring-kafka.version>4.2.1</spring-kafka.version>
     <kafka.version>4.4.0</kafka.version>
 
     <!-- A module whose jar must run on Java 17 skips no more. If its tests run there too, it also sets the second. -->
@@ -348,17 +350,20 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
         <executions>
           <execution>
-            <!-- Not marked as safe beside other modules, but it only reads; .mvn/jvm.config spares the warning. -->
-            <id>find-jdk-25</id>
-            <goals><goal>select-jdk-toolchain</goal></goals>
+            <id>versions</id>
+            <goals><goal>enforce</goal></goals>
             <configuration>
-              <version>[25,)</version>
-              <discoverToolchains>true</discoverToolchains>
-              <!-- A toolchain makes Maven start a compiler for each module, so it is used only if Maven's own JDK is older. -->
-              <useJdk>IfMatch</useJdk>
+              <rules>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Maven must run on JDK 25 or later. Set JAVA_HOME to one.</message>
+                </requireJavaVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -393,17 +398,16 @@
     </plugins>
     <pluginManagement>
       <plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.2.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.3</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
-        <!-- Later versions do not run on Maven 3.8. -->
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.8.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.9.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.10.2</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
@@ -422,13 +426,9 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <compilerArgs>
-              <!-- For a toolchain's javac, which is over before the optimizing compiler would pay, and starts with 8 MB. -->
-              <arg>-J-Xms512m</arg>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
               <arg>-Xlint:all,-serial,-processing,-options,-this-escape,-cast,-restricted,-overloads</arg>
             </compilerArgs>
           </configuration>
@@ -445,7 +445,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${surefire.args} ${test.agent} -Dmoldau.sample=${moldau.sample}</argLine>
             <!-- No test, and no node that a test starts, may ask a cloud's real metadata service. -->
@@ -463,14 +463,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- There is no toolchain then, and the `java` on the PATH may be older. -->
-      <id>maven-runs-on-jdk-25</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties>
-        <java.program>${java.home}/bin/java</java.program>
-      </properties>
-    </profile>
     <profile>
       <!-- With its counterpart in node/plugins, this spares ./moldau a build of its own. -->
       <id>launcher</id>
@@ -555,7 +547,6 @@
                   <classifier>javadoc</classifier>
                   <!-- Some modules write their main jar into the launcher's directory, where this one must not be. -->
                   <outputDirectory>${project.build.directory}</outputDirectory>
-                  <finalName>${project.artifactId}-${project.version}</finalName>
                   <classesDirectory>${project.build.directory}/javadoc</classesDirectory>
                   <skipIfEmpty>true</skipIfEmpty>
                   <archive><manifestEntries combine.self="override"/></archive>

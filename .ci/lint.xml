@@ -7,7 +7,7 @@
   <artifactId>lint</artifactId>
   <version>1</version>
   <dependencies>
-    <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.2.0</version></dependency>
+    <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.6.0</version></dependency>
   </dependencies>
   <build>
     <directory>../target/lint</directory>

@@ -11,7 +11,8 @@ updates:
     ignore:
       - dependency-name: de.siegmar:fastcsv
       - dependency-name: org.rocksdb:rocksdbjni
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
+      - dependency-name: com.dynatrace.hash4j:hash4j
+      - dependency-name: com.networknt:json-schema-validator
       - dependency-name: org.apache.kafka:*
       - dependency-name: dev.moldau:*
       - dependency-name: software.amazon.awssdk:*

@@ -66,8 +66,8 @@ newer_source() {
 # the mark `.built` (.mvn/mark-build), so a build that was started by hand counts too.
 build() {
   command -v mvn > /dev/null || {
-    say "moldau: Maven is needed once, to build this clone"
-    say "  install it:  Debian/Ubuntu: apt install maven | macOS: brew install maven"
+    say "moldau: Maven 3.10 is needed once, to build this clone"
+    say "  install it:  https://maven.apache.org/install.html | macOS: brew install maven"
     exit 1
   }
   (

@@ -40,7 +40,7 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
-                <artifactItem><groupId>org.spdx</groupId><artifactId>java-spdx-library</artifactId><version>2.0.0</version></artifactItem>
+                <artifactItem><groupId>org.spdx</groupId><artifactId>java-spdx-library</artifactId><version>2.0.5</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <stripVersion>true</stripVersion>

@@ -50,19 +50,19 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <!-- ParallelSpeedup is a benchmark, and needs Java 25. -->
           <excludes><exclude>*Test.java</exclude><exclude>ParallelSpeedup.java</exclude></excludes>
           <testIncludes><testInclude>*Test.java</testInclude></testIncludes>
         </configuration>
       </plugin>
-      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
+      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <commandlineArgs>-classpath %classpath ${program} ${brokers}</commandlineArgs>

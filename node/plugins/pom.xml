@@ -26,6 +26,7 @@
   </dependencies>
 
   <build>
+    <finalName>moldau-plugins</finalName>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -42,7 +43,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${adapter.folder}</outputDirectory>
-          <finalName>moldau-plugins</finalName>
         </configuration>
       </plugin>
       <plugin>

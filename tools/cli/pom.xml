@@ -47,6 +47,7 @@
   </dependencies>
 
   <build>
+    <finalName>moldau-cli</finalName>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
       <resource><directory>../race/src/main/resources</directory></resource>
@@ -97,7 +98,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
-          <finalName>moldau-cli</finalName>
           <archive>
             <manifest>
               <mainClass>moldau.cli.Main</mainClass>

@@ -81,6 +81,6 @@ public final class SqlCommand {
         if (SqlCommand.class.getResource("/org/duckdb/DuckDBDriver.class") != null) return;
         throw Failure.of(Exit.FAILED, "M-2080 NO_DUCKDB", "moldau sql needs DuckDB, which the small archive leaves out")
                 .hint("either install", "the archive for your platform, the Debian package or the image")
-                .hint("or put into lib/sql", "org.duckdb:duckdb_jdbc:2.0.0.1 from Maven Central");
+                .hint("or put into lib/sql", "org.duckdb:duckdb_jdbc:2.0.1.0 from Maven Central");
     }
 }
