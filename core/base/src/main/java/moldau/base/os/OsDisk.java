@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Path;
@@ -249,11 +250,7 @@ final class OsDisk implements Disk {
 
     @Override
     public long usableBytes() {
-        try {
-            return Files.getFileStore(root).getUsableSpace();
-        } catch (IOException e) {
-            throw Faults.of(e, "get the free space of", root, 0);
-        }
+        return space(java.io.File::getUsableSpace, "get the free space of");
     }
 
     @Override
@@ -263,10 +260,18 @@ final class OsDisk implements Disk {
 
     @Override
     public long totalBytes() {
+        return space(java.io.File::getTotalSpace, "get the size of the disk of");
+    }
+
+    /// A `FileStore` would read the table of mounts at each call, and fail in a chroot. `File` answers 0 for a failure,
+    /// so that answer is checked.
+    private long space(ToLongFunction<java.io.File> measure, String action) {
+        long bytes = measure.applyAsLong(root.toFile());
         try {
-            return Files.getFileStore(root).getTotalSpace();
+            if (bytes == 0) Files.getLastModifiedTime(root);
+            return bytes;
         } catch (IOException e) {
-            throw Faults.of(e, "get the size of the disk of", root, 0);
+            throw Faults.of(e, action, root, 0);
         }
     }
 
