@@ -78,16 +78,16 @@ expect_no_data_nearby() {
     "$CONFLUENTS, or set KAFKA_LOG_DIRS"
 }
 
-# Sets KAFKA_LOG_DIRS if the node's data is elsewhere than in its default directory, or belongs elsewhere.
-choose_log_dir() { # DEFAULT
+# Sets KAFKA_LOG_DIRS to where the node's data is, or belongs. Without a volume of the user's, that is the image's own.
+choose_log_dir() { # DEFAULT_OF_APACHES_IMAGE
   local each chosen found=()
   for each in "$1" $BITNAMIS $CONFLUENTS $UNCOVERED; do ! has_data "$each" || found+=("$each"); done
   [ ${#found[@]} -le 1 ] || refuse "there is a node's data in each of ${found[*]}. Set KAFKA_LOG_DIRS to the one to use"
   if [ ${#found[@]} = 1 ]; then chosen=${found[0]}
   elif [ -d "$1" ] && is_in_volume "$1"; then chosen=$1
   else chosen=$(intended_dir "$1"); fi
-  [ "${chosen:-$1}" != "$1" ] || return 0
-  has_data "$chosen" || expect_no_data_nearby
+  chosen=${chosen:-$CONFLUENTS}
+  [ "$chosen" = "$1" ] || has_data "$chosen" || expect_no_data_nearby
   expect_to_write "$chosen"
   export KAFKA_LOG_DIRS=$chosen
 }

@@ -12,7 +12,7 @@ runs_connect() {
 
 archives() {
   ROOT=$SCRATCH/archives/root USER_IDS=1234:1234 VARIABLES=(PATH=/usr/bin:/bin) HOME_OF_MOLDAU=/srv/moldau
-  local node=(/srv/moldau/bin/kafka-server-start.sh /srv/moldau/config/server.properties --override log.dirs=/srv/data/logs)
+  local node=(/srv/moldau/bin/kafka-server-start.sh /srv/moldau/config/server.properties --format --override log.dirs=/srv/data/logs)
   local unzipped=$SCRATCH/archives/unzipped
   cp -a "$SCRATCH/bare-$ARCH" "$ROOT"
   boot

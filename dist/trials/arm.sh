@@ -34,7 +34,7 @@ arm_archive() {
   # Under qemu, the optimizing compiler would take most of the time.
   VARIABLES+=(KAFKA_OPTS=-XX:TieredStopAtLevel=1)
   # Its user cannot write to it, so the node starts without a cache, and trains none.
-  start /srv/moldau/bin/kafka-server-start.sh /srv/moldau/config/server.properties --override log.dirs=/srv/data/logs
+  start /srv/moldau/bin/kafka-server-start.sh /srv/moldau/config/server.properties --format --override log.dirs=/srv/data/logs
   # The commands borrow the cache of the Debian package, which saves the minutes of a training.
   dpkg-deb --fsys-tarfile "$PACKAGES"/*_"$ARCH".deb \
     | tar -x -C "$ROOT/srv/moldau" --strip-components=4 --wildcards '*/moldau-tool-*.aot'

@@ -77,7 +77,7 @@ moldau() { inside "$HOME_OF_MOLDAU/moldau" "$@"; }
 # The README's commands; then what needs more of a machine than they do: native codecs, a locale, the web server.
 tour() {
   local codec
-  inside /tmp/walk "$HOME_OF_MOLDAU" 9092
+  inside /tmp/walk "$HOME_OF_MOLDAU" 9092 || { cat "$LOG"; fail "the tour has failed"; }
   for codec in snappy zstd; do
     echo "Vltava teče $codec" | inside "$HOME_OF_MOLDAU/bin/kafka-console-producer.sh" --bootstrap-server localhost:9092 \
       --topic packed --compression-codec $codec > /dev/null 2>&1

@@ -75,6 +75,13 @@ sections:
           The broker always flushes the internal topics. Beside a Moldau broker that lacks this feature, they get the
           setting `moldau.durability=fsync`.
         apache: It flushes them only as its own settings ask.
+      - names: [moldau.default.flush 1]
+        code: [moldau.default.flush, moldau.default.flush 1]
+        since: 2.0.0
+        purpose: >-
+          The broker's file leaves `moldau.durability` at `fsync`, so its replicas can [end the wait of an
+          election](controllers.md#elections-without-a-complete-replica) after a crash.
+        apache: Its replicas never do.
 
   - title: Reserved broker ids
     text: |
@@ -99,6 +106,16 @@ sections:
       - names: ['-8']
         since: 0.7.0
         purpose: Marks of [essential state](#essential-state).
+        apache: It keeps and ignores them.
+      - names: ['-9']
+        since: 2.0.0
+        purpose: >-
+          Notes of the controller. `topic/<topic id>/fitted` marks a topic that [gains replicas or a
+          minimum](configuration.md#replicas-and-their-minimum), `…/writers` says whether it is
+          [pinned](controllers.md#pinned-leaders), and `…/start/<partition>` has the offset and the leader epoch of a
+          deletion that a replica has missed. `node/<id>/replicas`, `node/<id>/minimum` and `minimum` say who has set
+          those defaults, `durability` and `topic/<topic id>/durability` have the highest broker epoch at the last change
+          of `moldau.durability`, and `adopted` says that the topics of 1.0.0 are marked.
         apache: It keeps and ignores them.
 
   - title: Stored settings
@@ -211,9 +228,9 @@ sections:
           The replica is kept for an [undelete](backup.md#undelete), in a directory whose name ends in `-delete`. The
           last two forms are for a full disk.
         apache: It deletes the whole directory.
-      - names: [moldau-undelete]
-        since: 0.4.0
-        purpose: An empty file that keeps undelete on for a node without a configuration file.
+      - names: [moldau-new]
+        since: 2.0.0
+        purpose: An empty file by which the Debian package lets the first start format the directory. That start deletes it.
         apache: It ignores it.
       - names: [<partition>/<offset>.rolled]
         since: 0.4.0
@@ -228,6 +245,12 @@ sections:
       - names: [moldau-probe]
         since: 2.0.0
         purpose: The block with which [`moldau doctor`](diagnosis.md#moldau-doctor) measures a flush. It exists only meanwhile.
+        apache: It ignores it.
+      - names: [moldau-untold-loss]
+        since: 2.0.0
+        purpose: >-
+          A start has found a log missing or short, and its broker has not registered since. After another crash, no
+          log of the directory ends the wait of an election.
         apache: It ignores it.
       - names: [moldau-log-dirs]
         since: 0.5.0
@@ -430,6 +453,29 @@ sections:
         since: 1.0.0
         purpose: A broker borrows the request to report logs whose leader epochs are ahead of the metadata.
         apache: It raises no epoch, so those replicas stay offline.
+      - names: [AssignReplicasToDirs request logReports.isWhole 10001]
+        since: 2.0.0
+        purpose: The log has flushed all that it has confirmed, and has lost nothing since.
+        apache: It elects without comparing logs.
+      - names: [AssignReplicasToDirs request startReports 10003]
+        since: 2.0.0
+        purpose: A leader borrows the request to have a deletion kept that a replica has missed.
+        apache: It keeps nothing.
+      - names:
+          - BrokerRegistration request minInSync 10000
+          - BrokerRegistration request defaultReplicas 10001
+          - ControllerRegistration request minInSync 10000
+        since: 2.0.0
+        purpose: What the node's file says for `min.insync.replicas` and `default.replication.factor`.
+        apache: It ignores them.
+      - names: [BrokerHeartbeat request idempotentTopics 10007]
+        since: 2.0.0
+        purpose: These topics have taken an idempotent write.
+        apache: It ignores them.
+      - names: [CreateTopics request topics.isFitted 10001]
+        since: 2.0.0
+        purpose: Nobody has chosen the replication factor, so it follows the number of brokers.
+        apache: It takes the number as it stands.
       - names: [AlterPartition request isRepeat 10000]
         since: 0.8.0
         purpose: The request may have been sent before, so the controller raises the partition epoch instead of refusing a replica.
@@ -624,6 +670,10 @@ sections:
     text: |
       Moldau gives these values of Kafka's own fields a further meaning.
     entries:
+      - names: [A topic's `min.insync.replicas` of `02`]
+        since: 2.0.0
+        purpose: The minimum is 2 by default, and by nobody's choice.
+        apache: It takes 2 for the topic's own setting.
       - names: [A base offset above 0 in a batch for `_schemas`]
         since: 0.3.0
         purpose: The batch is appended only if the log ends at that offset minus one.
@@ -702,9 +752,13 @@ sections:
   - title: Retired extensions
     scanned: false
     text: |
-      Only 1.0.0 writes these, to have a part of the internal topics flushed. Later releases always flush those topics, and skip these as
-      Apache Kafka does. The numbers get no other meaning.
+      Only releases up to 1.0.0 write these. Later ones skip them as Apache Kafka does, because they always flush the internal topics, and
+      keep deleted topics by default. The names and numbers get no other meaning.
     entries:
+      - names: [The file `moldau-undelete`]
+        since: 0.4.0
+        purpose: It keeps undelete on for a node without a configuration file.
+        apache: It ignores it.
       - names: [Bit 14 of the attributes of a batch in an internal topic, The tombstone of an offset with an empty group and topic]
         since: 1.0.0
         purpose: A replica flushes the batch, and all before it, before it counts as stored.

@@ -31,7 +31,7 @@ start_node() { # DIRECTORY [SETTING...]
   } > "$1/server.properties"
   : > "$1/log"
   # These nodes run too briefly to gain from the optimizing compiler.
-  KAFKA_OPTS=-XX:TieredStopAtLevel=1 bin/kafka-server-start.sh "$1/server.properties" > "$1/log" 2>&1 &
+  KAFKA_OPTS=-XX:TieredStopAtLevel=1 bin/kafka-server-start.sh "$1/server.properties" --format > "$1/log" 2>&1 &
   NODE_PID=$!
   if ! await 'the node has started' has_started_or_ended "$1/log" || ! kill -0 "$NODE_PID" 2> /dev/null; then
     tail "$1/log" >&2

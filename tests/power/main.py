@@ -19,7 +19,7 @@ from workspace import Workspace
 BUSY = {
     'log.cleaner.backoff.ms': 200, 'log.retention.check.interval.ms': 300, 'log.initial.task.delay.ms': 200,
     'offsets.topic.segment.bytes': 1 << 20, 'transaction.state.log.segment.bytes': 1 << 20,
-    'remote.log.manager.task.interval.ms': 300, 'moldau.election.wait.ms': 60_000,
+    'remote.log.manager.task.interval.ms': 300,
     'group.share.min.record.lock.duration.ms': 3000, 'group.share.record.lock.duration.ms': 3000,
     'group.share.delivery.count.limit': 10, 'group.share.assignment.interval.ms': 0,
     'group.share.initialize.retry.interval.ms': 1000,

@@ -11,9 +11,10 @@ image:
 replicas: 3
 # The first pods are also controllers. An odd number, which cannot change later.
 controllers: 3
-# The defaults of new topics, including the internal ones.
-replicationFactor: 3
-minInSyncReplicas: 2
+# For new topics, including the internal ones. Without them, a topic has a replica for each broker, up to three, and
+# needs two in sync if it has three.
+replicationFactor:
+minInSyncReplicas:
 # By default, a new cluster draws its own id. It cannot change later.
 clusterId: ""
 clusterDomain: cluster.local
@@ -22,7 +23,8 @@ clusterDomain: cluster.local
 config: {}
 
 racks:
-  # The label of Kubernetes nodes that becomes broker.rack, such as topology.kubernetes.io/zone.
+  # The label of Kubernetes nodes that becomes broker.rack, such as topology.kubernetes.io/zone. Without one,
+  # each machine is a rack.
   nodeLabel: ""
   # The installation is refused if the nodes have fewer different values of that label.
   minimum: 3
@@ -176,6 +178,8 @@ podSecurityContext:
 nodeSelector: {}
 tolerations: []
 affinity: {}
+# DoNotSchedule keeps a pod pending while the emptiest machine has no room. ScheduleAnyway lets it join another node's.
+whenUnevenlySpread: DoNotSchedule
 priorityClassName: ""
 
 # KAFKA_* variables are settings too. Use them for values from Secrets.

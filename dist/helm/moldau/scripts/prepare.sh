@@ -29,6 +29,8 @@ fi
     echo controller.quorum.auto.join.enable=true
     [ ! -e /etc/moldau/tls/tls.crt ] || echo listener.name.controller.ssl.client.auth=required
   fi
+  # The replicas of a partition go to different racks, and so to different machines.
+  [ -n "$RACK_LABEL" ] || echo "broker.rack=$NODE_NAME"
   [ -z "${REGISTRY_SCHEME:-}" ] || echo "moldau.registry.listeners=$REGISTRY_SCHEME://$address:8081"
 } > "$file"
 

@@ -18,7 +18,7 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- define "moldau.checkSizes" -}}
 {{- $replicas := int .Values.replicas -}}
 {{- $controllers := int .Values.controllers -}}
-{{- $factor := int .Values.replicationFactor -}}
+{{- $factor := int (.Values.replicationFactor | default (min $replicas 3)) -}}
 {{- $inSync := int .Values.minInSyncReplicas -}}
 {{- if gt (len (include "moldau.name" .)) 48 -}}
   {{- fail "the release's name is too long: the names of pods and Services are made from it, and have at most 63 characters" -}}
@@ -169,7 +169,6 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
   "controllers" "the pods' roles were decided when their volumes were formatted"
   "clusterId" "the volumes belong to that cluster"
   "clusterDomain" "the quorum knows its voters by their DNS names"
-  "minInSyncReplicas" "the cluster has stored it; change it with kafka-configs.sh --entity-type brokers --entity-default"
   "tls" "restarted pods could not talk to the others"
   "persistence.size" "Kubernetes does not allow it in a StatefulSet; enlarge each PersistentVolumeClaim instead"
   "persistence.storageClass" "Kubernetes does not allow it in a StatefulSet" -}}

@@ -129,7 +129,6 @@ If no pod becomes ready, Kubernetes does not replace the old ones.
 controllers: {{ .Values.controllers | quote }}
 clusterId: {{ include "moldau.recordedClusterId" . | quote }}
 clusterDomain: {{ .Values.clusterDomain | quote }}
-minInSyncReplicas: {{ .Values.minInSyncReplicas | quote }}
 tls: {{ empty .Values.tls.secretName | ternary "off" "on" | quote }}
 persistence.size: {{ .Values.persistence.size | quote }}
 persistence.storageClass: {{ .Values.persistence.storageClass | quote }}

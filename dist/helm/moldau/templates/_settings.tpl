@@ -37,17 +37,20 @@ controller.listener.names=CONTROLLER
 controller.quorum.bootstrap.servers={{ include "moldau.controllers" (list . 9093) }}
 # A node waits for the quorum instead of exiting, so that a lost majority does not restart the remaining pods.
 initial.broker.registration.timeout.ms=2147483647
-default.replication.factor={{ .Values.replicationFactor }}
-min.insync.replicas={{ .Values.minInSyncReplicas }}
-offsets.topic.replication.factor={{ .Values.replicationFactor }}
-transaction.state.log.replication.factor={{ .Values.replicationFactor }}
-transaction.state.log.min.isr={{ .Values.minInSyncReplicas }}
-share.coordinator.state.topic.replication.factor={{ .Values.replicationFactor }}
-share.coordinator.state.topic.min.isr={{ .Values.minInSyncReplicas }}
-rlmm.config.remote.log.metadata.topic.min.isr={{ .Values.minInSyncReplicas }}
+{{- with .Values.replicationFactor }}
+default.replication.factor={{ . }}
+offsets.topic.replication.factor={{ . }}
+transaction.state.log.replication.factor={{ . }}
+share.coordinator.state.topic.replication.factor={{ . }}
+{{- end }}
+{{- with .Values.minInSyncReplicas }}
+min.insync.replicas={{ . }}
+transaction.state.log.min.isr={{ . }}
+share.coordinator.state.topic.min.isr={{ . }}
+rlmm.config.remote.log.metadata.topic.min.isr={{ . }}
+{{- end }}
 auto.create.topics.enable=false
 moldau.balance=act
-moldau.topic.undelete.hours=24
 {{- if .Values.tls.secretName }}
 ssl.keystore.type=PEM
 ssl.keystore.location=/run/moldau/keystore.pem

@@ -37,7 +37,9 @@ spec:
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
+          whenUnsatisfiable: {{ .Values.whenUnevenlySpread }}
+          # A machine that takes no pods would count as the emptiest, and keep all others from taking a second.
+          nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels: {{- include "moldau.selector" . | nindent 14 }}
         {{- with .Values.racks.nodeLabel }}

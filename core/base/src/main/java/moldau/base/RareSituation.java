@@ -8,6 +8,10 @@ import java.util.function.Consumer;
 public enum RareSituation {
     /// A leader proposes the ISR without a follower that lags.
     FOLLOWER_LAGS,
+    /// A replica that was complete and has flushed all ends the wait for those that are down.
+    FLUSHED_LOG_ENDS_THE_WAIT,
+    /// A new leader deletes records, because it was down when the leader before did.
+    MISSED_DELETION_IS_MADE_UP,
     /// A leader's `min.insync.replicas` changes while its proposal is open.
     MINIMUM_CHANGES_DURING_PROPOSAL,
     /// The controller refuses a proposal, so the leader counts only the old ISR again.

@@ -8,7 +8,9 @@ import moldau.broker.config.AdvertisedAddresses;
 import moldau.broker.config.AdvertisedListener;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.FastFailover;
+import moldau.broker.config.InternalTopics;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.ReplicationFit;
 import moldau.broker.connection.BoundListener;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Capability;
@@ -34,7 +36,9 @@ final class Advertised {
                 .withFeatures(features(node))
                 .withRack(rack)
                 .withLogDirs(directories)
-                .withPreviousBrokerEpoch(previousEpoch);
+                .withPreviousBrokerEpoch(previousEpoch)
+                .withDefaultReplicas(ReplicationFit.givenFactor(node.settings()))
+                .withMinInSync(ReplicationFit.givenMinimum(node.settings()));
     }
 
     static ControllerRegistrationRequest controllerRegistration(
@@ -51,7 +55,8 @@ final class Advertised {
                 .withControllerId(node.nodeId())
                 .withIncarnationId(incarnation)
                 .withListeners(listeners)
-                .withFeatures(features);
+                .withFeatures(features)
+                .withMinInSync(ReplicationFit.givenMinimum(node.settings()));
     }
 
     /// Where clients and other brokers reach this one.
@@ -83,6 +88,9 @@ final class Advertised {
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
         var capabilities = EnumSet.of(Capability.LOG_REPORTS, Capability.HANDOVER, Capability.INTERNAL_FLUSH);
         if (FastFailover.shortensSessions(node.settings())) capabilities.add(Capability.FAST_FAILOVER);
+        if (node.settings().get(BrokerSettings.MOLDAU_DURABILITY).equals(InternalTopics.DURABILITY)) {
+            capabilities.add(Capability.DEFAULT_FLUSH);
+        }
         capabilities.stream()
                 .map(each -> new BrokerRegistrationRequest.Feature(each.feature(), (short) 0, each.level()))
                 .forEach(features::add);

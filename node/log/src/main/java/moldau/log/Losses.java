@@ -18,6 +18,7 @@ public final class Losses {
     private final List<Range> lost = new ArrayList<>(0);
     private final List<String> notes = new ArrayList<>(0);
     private boolean hasLostEnd;
+    private boolean wasShort;
     /// The high watermark from before the opening, as long as the log is shorter than that; else 0.
     private long formerEnd;
     private boolean needsReopening;
@@ -177,6 +178,7 @@ public final class Losses {
             case WITH_FILES -> lacksFlushed || formerEnd > 0;
             case WITHOUT_FILES -> true;
         };
+        wasShort = hasLostEnd || lacksFlushed || formerEnd > 0;
         if (hints.undelete() == Undelete.WITHOUT_FILES) note("its files were removed while its topic was deleted");
         if (lacksFlushed) note("it ends at offset " + log.endOffset() + ", and ended at " + hints.recoveryPoint());
     }
@@ -190,6 +192,11 @@ public final class Losses {
     /// Whether the log was shorter at its opening than the controller has reason to believe.
     public boolean hasLostEnd() {
         return hasLostEnd;
+    }
+
+    /// Whether the log was shorter at its opening than a checkpoint says, even if a crash explains that.
+    public boolean wasShort() {
+        return wasShort;
     }
 
     /// Looks for a transaction index that was found corrupt while the log was open.

@@ -7,14 +7,17 @@ import moldau.base.LogDir;
 import moldau.base.World;
 import moldau.base.os.MachineName;
 import moldau.base.os.OsWorld;
+import moldau.base.settings.Settings;
 import moldau.broker.config.AdvertisedAddresses;
+import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.copy.SnapshotRestore;
 import moldau.broker.metadata.Directories;
+import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
 import moldau.wire.record.MetadataRecord;
 
-/// Prepares a node's log directories before it starts. Only a single-node cluster formats them automatically.
+/// Prepares a node's log directories before it starts.
 public final class NodeStorage {
     private final NodeSettings settings;
 
@@ -55,10 +58,21 @@ public final class NodeStorage {
     /// @throws moldau.broker.metadata.DirectoryRefused if a directory is another's, or formatted and not to be skipped
     public List<Format.Formatted> format(
             String clusterId, Format.Quorum quorum, List<MetadataRecord> bootstrap, boolean skipsFormatted) {
+        expectNamedDirectories();
         var wish = new Format.Wish(clusterId, settings.nodeId(), settings.isController(), quorum, bootstrap,
                 skipsFormatted);
         try (var world = new OsWorld(OsWorld.Options.standard())) {
             return new Format(world, wish).run(directories(world));
         }
+    }
+
+    /// Kafka's default is below `/tmp`, which a reboot or a cleaner empties. Data that is there already still opens.
+    private void expectNamedDirectories() {
+        Settings given = settings.settings();
+        boolean isNamed = given.isGiven(BrokerSettings.LOG_DIRS) || given.isGiven(BrokerSettings.LOG_DIR)
+                || !settings.isBroker() && !settings.logDirs().contains(settings.metadataLogDir());
+        if (isNamed) return;
+        throw new DirectoryRefused("The node's settings name no directory for its data, and "
+                + settings.logDirs().getFirst() + " would not outlast a reboot.\n  to do: set log.dirs");
     }
 }

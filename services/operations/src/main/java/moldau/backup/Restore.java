@@ -27,6 +27,7 @@ import moldau.registry.store.ReservedIds;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.SafeReplication;
 import moldau.wire.inventory.TopicState;
 
 /// One restore into a running cluster. It changes nothing before the cluster has accepted every topic in a dry run
@@ -38,6 +39,7 @@ public final class Restore {
     static final String MARK = TopicState.RESTORE_FROM;
     /// Only brokers that can restore know this setting.
     private static final String BACKUP_TO = "moldau.backup.to";
+    private static final String REPLICAS = "default.replication.factor";
     /// The prefix of an existing topic's [#MARK] value until its leaders have confirmed that it is empty. Nothing has
     /// been restored yet, so any record in such a topic comes from a producer.
     private static final String UNCHECKED = "unchecked:";
@@ -59,7 +61,7 @@ public final class Restore {
     private Set<RecordFile> damaged;
 
     /// @param newName for the only topic; null to keep the names
-    /// @param replicas -1 for those of the backup, as far as there are brokers
+    /// @param replicas -1 for those of the backup or the cluster's default, as far as there are brokers
     /// @param configs topic settings that replace those of the backup
     /// @param skipsExisting whether topics that have records are left alone, instead of stopping the restore
     /// @param includesClusterState whether settings, users, quotas and ACLs are written into a cluster in use too
@@ -72,6 +74,9 @@ public final class Restore {
     public record Report(int groups, List<String> failures) {}
 
     private enum Found { NOTHING, EMPTY_TOPIC, INTERRUPTED_RESTORE }
+
+    /// @param byDefault the replication factor of a new topic
+    private record Room(int brokers, int byDefault) {}
 
     private record Target(Topic topic, TopicSpec wanted, Found found) {}
 
@@ -161,22 +166,23 @@ public final class Restore {
         return targets.stream().collect(Collectors.toMap(it -> it.topic.name(), it -> it.wanted.name()));
     }
 
-    private int checkBrokers() {
+    private Room checkBrokers() {
         List<Integer> ids = admin.nodes().describe().brokers().stream().map(each -> each.brokerId()).toList();
-        var brokers = admin.configs().describe(AdminConfigs.BROKER, ids, List.of(BACKUP_TO)).await().all();
+        var brokers = admin.configs().describe(AdminConfigs.BROKER, ids, List.of(BACKUP_TO, REPLICAS)).await().all();
         brokers.forEach((id, known) -> {
-            if (!known.isEmpty()) return;
+            if (known.stream().anyMatch(each -> each.name().equals(BACKUP_TO))) return;
             throw BackupFailure.refused("broker " + id + " runs Apache Kafka or an older release of"
                     + " Moldau, and cannot append records at their old offsets");
         });
-        return brokers.size();
+        String byDefault = CarriedSettings.values(brokers.get(ids.getFirst())).get(REPLICAS);
+        return new Room(admin.nodes().registeredBrokers().brokers().size(), Integer.parseInt(byDefault.strip()));
     }
 
     private String nameOf(Topic topic) {
         return options.newName() == null ? topic.name() : options.newName();
     }
 
-    private void considerTopics(int brokers) {
+    private void considerTopics(Room room) {
         Map<String, PresentTopic> present = PresentTopic.find(admin, plan.topics().stream().map(this::nameOf).toList());
         var comparable = new ArrayList<TopicPartition>();
         for (Topic each : plan.topics()) {
@@ -186,19 +192,20 @@ public final class Restore {
             }
         }
         Map<TopicPartition, Long> ends = admin.offsets().at(comparable, AdminOffsets.LATEST);
-        for (Topic each : plan.topics()) consider(each, present.get(nameOf(each)), ends, brokers);
+        for (Topic each : plan.topics()) consider(each, present.get(nameOf(each)), ends, room);
         orders.create(newTopics(), true);
         orders.alter(byName(existing(), TopicSpec::configs), true);
     }
 
     /// @param present null if the cluster has no topic of that name
-    private void consider(Topic topic, PresentTopic present, Map<TopicPartition, Long> ends, int brokers) {
+    private void consider(Topic topic, PresentTopic present, Map<TopicPartition, Long> ends, Room room) {
         String name = nameOf(topic);
         var configs = new TreeMap<>(topic.configs());
         configs.putAll(options.configs());
         configs.put(MARK, topic.id() + " of " + plan.source());
-        int replicas = options.replicas() > 0 ? options.replicas() : Math.min(topic.replicas(), brokers);
-        var wanted = new TopicSpec(name, topic.partitions().size(), (short) replicas, configs);
+        int replicas = SafeReplication.replicasOfCopy(topic.replicas(), room.brokers, room.byDefault);
+        var wanted = new TopicSpec(name, topic.partitions().size(), options.replicas() > 0 ? (short) options.replicas()
+                : SafeReplication.askedForCopy(topic.replicas(), room.brokers, room.byDefault), configs);
         String mirror = present == null ? null : present.mirror();
         if (mirror != null && !options.skipsExisting()) {
             throw BackupFailure.refused("topic " + name + " is copied by mirror " + Printable.escape(mirror)
@@ -406,7 +413,7 @@ public final class Restore {
     }
 
     /// Sets the old brokers' defaults on the topics where this cluster's differ. Otherwise this cluster could refuse,
-    /// delete or compact records that the old one kept.
+    /// delete, compact or lose records that the old one kept.
     ///
     /// @return all settings that each topic has then
     private Map<String, Map<String, String>> keepInherited() {
@@ -431,17 +438,26 @@ public final class Restore {
 
     private Map<String, String> toKeep(Target target, Map<String, String> defaults) {
         var kept = new TreeMap<String, String>();
-        List<String> weakened = CarriedSettings.weakened(target.topic.inherited(), defaults);
-        if (!weakened.isEmpty()) {
-            notes.accept("Topic " + target.wanted.name() + " is less safe here. Its old brokers gave it "
-                    + String.join(" and ", weakened) + ".");
+        var weakened = new TreeMap<>(CarriedSettings.weakened(target.topic.inherited(), defaults));
+        weakened.keySet().removeAll(target.wanted.configs().keySet());
+        // A minimum that all replicas must meet would reject writes during every restart.
+        if (weakened.get(SafeReplication.MIN_IN_SYNC) instanceof String minimum
+                && Integer.parseInt(minimum.strip()) >= replicasOf(target)) {
+            weakened.remove(SafeReplication.MIN_IN_SYNC);
+            notes.accept("Topic " + target.wanted.name() + " is less safe here, because it has too few replicas."
+                    + " Its old brokers gave it " + SafeReplication.MIN_IN_SYNC + "=" + minimum + ".");
         }
+        kept.putAll(weakened);
         defaults.keySet().retainAll(CarriedSettings.OF_RECORDS);
         defaults.forEach((key, here) -> {
             String there = target.topic.inherited().getOrDefault(key, here);
             if (!there.equals(here) && !target.wanted.configs().containsKey(key)) kept.put(key, there);
         });
         return kept;
+    }
+
+    private int replicasOf(Target target) {
+        return CarriedSettings.replicationFactor(admin.topics().find(target.wanted.name()));
     }
 
     /// Records keep their timestamps, so retention may delete them minutes after they are back.

@@ -27,9 +27,12 @@ import moldau.client.TopicPartition;
 /// The automatic balancer, which decides what to plan and when. It does no I/O: it takes a snapshot of the cluster (a
 /// survey), and returns the requests to send.
 ///
-/// *Repairs* are planned again after every survey, and come first: a leader on a full disk, lost replicas, the spread
-/// over racks, and disks above their limit. *Load balancing* is planned once and then carried out, after a broker has
-/// joined or an imbalance has lasted. It waits for restarts to end and yields to operators.
+/// *Repairs* are planned again after every survey, and come first: a leader on a full disk, lost replicas, topics
+/// that are to gain replicas, the spread over racks, and disks above their limit. *Load balancing* is planned once and
+/// then carried out, after a broker has joined or an imbalance has lasted. It waits for restarts to end and yields to
+/// operators.
+///
+/// A topic that was created while the cluster was small gains its replicas also if the balancer only advises.
 ///
 /// A balancer that takes over finds the running moves by their throttles, and the finished ones in the [MoveHistory].
 public final class Balancer {
@@ -61,6 +64,7 @@ public final class Balancer {
     private MoveRunner runner = new MoveRunner(false);
     private List<Ended> ended = List.of();
     private BalanceStatus status;
+    private Set<String> growing = Set.of();
 
     /// Whether the queued moves balance load, as opposed to being repairs.
     private boolean balancesLoad;
@@ -77,6 +81,11 @@ public final class Balancer {
     /// @param running the brokers that are not fenced
     public void seeBrokers(Set<Integer> running, Set<Integer> registered, long nowMs) {
         absences.see(running, registered, nowMs);
+    }
+
+    /// Tells the balancer which topics are to gain replicas.
+    public void seeGrowing(Set<String> topics) {
+        growing = topics;
     }
 
     /// Discards the state derived from surveys of the cluster. Called when this broker stops surveying for a while.
@@ -115,20 +124,20 @@ public final class Balancer {
     /// @param isInCharge false on a broker that only shows what the balancer does; its orders are empty
     /// @param wallMs the time of day, for the history
     public MoveOrders see(ClusterLayout layout, BalancePolicy policy, boolean isInCharge, long nowMs, long wallMs) {
-        boolean acts = isInCharge && policy.mode() == Mode.ACT;
         absences.see(layout, policy, nowMs);
         history.see(layout, wallMs);
         observe(layout, policy, isInCharge, nowMs, wallMs);
         Set<Integer> missed = BrokerAbsences.missed(layout);
         boolean isHolding = BrokerAbsences.areTooMany(missed, layout);
         if (isHolding) heldMs = nowMs;
-        var turn = new Turn(layout, policy, nowMs, missed, acts);
+        var turn = new Turn(layout, policy, nowMs, missed, isInCharge);
         if (policy.mode() == Mode.OFF || isHolding) queueRepairs(List.of());
         else turn.plan();
         // A broker that is not in charge follows the moves in the same way, but starts none and sends nothing.
         MoveOrders orders = runner.step(layout, policy, partitions::traffic, nowMs);
-        assert orders.start().isEmpty() || acts && !isHolding : "may not start " + orders.start();
-        assert orders.start().stream().allMatch(each -> each.to().size() == each.from().size()
+        assert orders.start().stream().allMatch(each -> turn.mayStart(each) && !isHolding)
+                : "may not start " + orders.start();
+        assert orders.start().stream().allMatch(each -> (grows(each) || each.to().size() == each.from().size())
                 && each.reason().balancesLoad() == balancesLoad) : "not in this phase: " + orders.start();
         assert loadPlansOwed >= 0 && loadPlansOwed <= LOAD_PLANS : loadPlansOwed;
         learn(isInCharge, nowMs, wallMs);
@@ -136,6 +145,10 @@ public final class Balancer {
         if (!isHolding) BrokerRemovals.tidy(layout, policy, absences.awaySince(nowMs - policy.delayMs()), orders);
         status = turn.status(isHolding);
         return isInCharge ? orders : MoveOrders.empty();
+    }
+
+    private static boolean grows(PlannedMove move) {
+        return move.to().size() > move.from().size();
     }
 
     /// Notices new brokers, the moves of a predecessor, and operators at work.
@@ -226,6 +239,7 @@ public final class Balancer {
         private final BalancePolicy policy;
         private final long nowMs;
         private final Set<Integer> missed;
+        private final boolean isInCharge;
         private final boolean acts;
         private final Set<Integer> lost;
         /// Whether no broker has come or gone lately, and none is expected back.
@@ -233,18 +247,23 @@ public final class Balancer {
         private final Map<TopicPartition, Set<Integer>> left = history.left();
         private BalancePlan repairs = BalancePlan.NONE;
 
-        Turn(ClusterLayout layout, BalancePolicy policy, long nowMs, Set<Integer> missed, boolean acts) {
+        Turn(ClusterLayout layout, BalancePolicy policy, long nowMs, Set<Integer> missed, boolean isInCharge) {
             this.layout = layout;
             this.policy = policy;
             this.nowMs = nowMs;
             this.missed = missed;
-            this.acts = acts;
+            this.isInCharge = isInCharge;
+            this.acts = isInCharge && policy.mode() == Mode.ACT;
             // After a network fault, brokers return one by one. For one more delay, none of them counts as lost.
             this.lost = nowMs - heldMs < policy.delayMs() ? Set.of()
                     : absences.awaySince(nowMs - policy.lostBrokerMs());
             this.isCalm = nowMs - absences.changedMs() >= policy.delayMs() && lost.containsAll(missed)
                     && layout.brokers().values().stream()
                             .noneMatch(each -> each.presence() == ClusterLayout.Presence.SILENT);
+        }
+
+        boolean mayStart(PlannedMove move) {
+            return acts || isInCharge && policy.mode() == Mode.ADVISE && grows(move);
         }
 
         private Planner planner() {
@@ -269,14 +288,19 @@ public final class Balancer {
             List<TopicPartition> failedToHandOver = failed.keySet().stream()
                     .filter(each -> failed.get(each).reason == MoveReason.FULL_LEADER).toList();
             Planner planner = plannerWithout(failedToHandOver).handOver().without(failed.keySet())
-                    .restore(lost, absences.diskFailedSince(nowMs - policy.lostBrokerMs()));
+                    .restore(lost, absences.diskFailedSince(nowMs - policy.lostBrokerMs())).grow(growing);
             if (isCalm && (isOperatorAway() || loadPlansOwed > 0)) planner.spreadOverRacks();
             repairs = planner.relieveDisks().plan();
             if (!acts || !isCalm || !balancesLoad || !repairs.moves().isEmpty()) {
-                queueRepairs(acts ? repairs.moves() : List.of());
+                queueRepairs(acts ? repairs.moves() : isInCharge ? growthAlone() : List.of());
             }
             if (!repairs.moves().isEmpty() || !isCalm) loadPlan = BalancePlan.NONE;
             else if (runner.isIdle() || !acts) planLoadBalancing();
+        }
+
+        /// These moves are planned by themselves, so that none of them carries a repair that is only advised.
+        private List<PlannedMove> growthAlone() {
+            return growing.isEmpty() ? List.of() : planner().grow(growing).plan().moves();
         }
 
         private void planLoadBalancing() {

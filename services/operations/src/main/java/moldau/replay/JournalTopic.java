@@ -13,7 +13,6 @@ import moldau.wire.inventory.CarriedSettings;
 
 /// The topic of a [ReplayJournal], which an operator may have created with settings under which it forgets.
 record JournalTopic(ClusterAdmin admin, String name) {
-    private static final int REPLICAS = 3;
     private static final String CLEANUP = "cleanup.policy";
 
     boolean exists() {
@@ -23,9 +22,9 @@ record JournalTopic(ClusterAdmin admin, String name) {
     /// Returns false if the topic was already there.
     boolean createIfMissing() {
         if (exists()) return false;
-        short replicas = (short) Math.min(REPLICAS, admin.nodes().describe().brokers().size());
+        int brokers = admin.nodes().describe().brokers().size();
         try {
-            admin.topics().create(new TopicSpec(name, 1, replicas, Map.of(CLEANUP, "compact")), false);
+            admin.topics().create(TopicSpec.ofState(name, brokers, Map.of(CLEANUP, "compact")), false);
             return true;
         } catch (Refused refused) {
             if (refused.code() != Errors.TOPIC_ALREADY_EXISTS) throw refused;

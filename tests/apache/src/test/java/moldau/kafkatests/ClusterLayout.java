@@ -38,6 +38,10 @@ public record ClusterLayout(
         settings.put("unstable.feature.versions.enable", "true");
         settings.put("unstable.api.versions.enable", "true");
         settings.put("moldau.http.listeners", "");
+        // Apache Kafka's tests count on its defaults, where Moldau has safer ones.
+        settings.put("default.replication.factor", "1");
+        settings.put("min.insync.replicas", "1");
+        settings.put("moldau.topic.undelete.hours", "0");
         if (node.isBroker) settings.put("moldau.metrics.listeners", node.metricsListener());
         if (sasl) settings.putAll(guarded());
         properties.forEach((key, value) -> settings.put(key, String.valueOf(value)));

@@ -39,7 +39,7 @@ class EverySettingTest {
     private static final String SECURITY = "moldau.base.settings.SecuritySettings";
     /// Obeyed without a reader: by the controller, which knows keys only; as another name; by
     /// refusing to start; by allowing a combination of settings that is refused without it.
-    private static final Set<String> OTHERWISE = Set.of("unclean.leader.election.enable", "moldau.election.wait.ms",
+    private static final Set<String> OTHERWISE = Set.of("unclean.leader.election.enable",
             "moldau.topic.undelete.hours", "broker.id", "authorizer.class.name", "moldau.remote.compact");
 
     /// Read settings only to refuse a value or to show a default.

@@ -91,7 +91,8 @@ class JoiningTest {
 
         String plan = ok("", "balance", "--replicas", "3", "--apply", "--yes", "-b", third);
         assertTrue(plan.startsWith("3 partitions change, 6 replicas are copied\n"), plan);
-        assertTrue(plan.endsWith("min.insync.replicas is 2\n"), plan);
+        until("min.insync.replicas=2", "kafka-configs", "--describe", "--all", "--topic", "events",
+                "--bootstrap-server", third);
         assertEquals("created later: 1 partition, 3 replicas\n", ok("", "topic", "create", "later", "-b", first));
         processes.getFirst().destroyForcibly().waitFor();
 
@@ -111,8 +112,7 @@ class JoiningTest {
         String second = start("b", "--join", first);
         until("2 voters", "quorum", "status", "-b", first);
         start("c", "--join", first);
-        until("min.insync.replicas=2", "kafka-configs", "--describe", "--entity-type", "brokers", "--entity-default",
-                "--bootstrap-server", second);
+        until("3 voters", "quorum", "status", "-b", second);
         ok("", "topic", "create", "events", "-p", "3", "-r", "2", "-b", second);
         ok("one\ntwo\n", "produce", "events", "-p", "0", "-b", second);
 
@@ -120,6 +120,9 @@ class JoiningTest {
         Files.move(folder.resolve("a/moldau-node/data"), folder.resolve("lost"));
         assertThrows(AssertionError.class, () -> start("a", "--listen", "127.0.0.1"), "it must not found another");
         assertTrue(read(folder.resolve("a/said")).contains("M-2036 DATA_GONE"));
+        String port = first.split(":")[1];
+        assertThrows(AssertionError.class, () -> start("elsewhere", "--listen", "127.0.0.1", "--port", port));
+        assertTrue(read(folder.resolve("elsewhere/said")).contains("a cluster already has this address"));
         assertEquals(first, start("a", "--join", second));
         until("; 1 may fail", "quorum", "status", "-b", first);
         until("3 of 3 nodes run; 3 partitions, 0 without a leader, 0 with", "cluster", "status", "-b", first);

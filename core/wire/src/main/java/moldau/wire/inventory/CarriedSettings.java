@@ -1,5 +1,6 @@
 package moldau.wire.inventory;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,27 +13,33 @@ public final class CarriedSettings {
     public static final List<String> OF_RECORDS = List.of("cleanup.policy", "retention.ms", "retention.bytes",
             "delete.retention.ms", "min.compaction.lag.ms", "max.compaction.lag.ms", "max.message.bytes",
             "message.timestamp.type");
-    private static final String MIN_IN_SYNC = "min.insync.replicas";
+    private static final String MIN_IN_SYNC = SafeReplication.MIN_IN_SYNC;
     public static final String DURABILITY = "moldau.durability";
     private static final String UNCLEAN = "unclean.leader.election.enable";
-    /// These have to suit a cluster's brokers and disks. A copy keeps its own, and is reported if they are less safe.
+    /// These have to suit a cluster's brokers and disks. A copy keeps its own unless they are less safe.
     public static final List<String> OF_SAFETY = List.of(MIN_IN_SYNC, DURABILITY, UNCLEAN);
 
     private CarriedSettings() {}
 
-    /// Returns the settings of the original, each as `key=value`, in which the copy is less safe.
+    /// Returns the settings of the original in which the copy is less safe.
     ///
     /// @param original the values in effect, as are those of `copy`
-    public static List<String> weakened(Map<String, String> original, Map<String, String> copy) {
-        return OF_SAFETY.stream().filter(key -> original.get(key) != null && copy.get(key) != null)
+    public static Map<String, String> weakened(Map<String, String> original, Map<String, String> copy) {
+        var weakened = new LinkedHashMap<String, String>();
+        OF_SAFETY.stream().filter(key -> original.get(key) != null && copy.get(key) != null)
                 .filter(key -> safety(key, copy.get(key).strip()) < safety(key, original.get(key).strip()))
-                .map(key -> key + '=' + original.get(key)).toList();
+                .forEach(key -> weakened.put(key, original.get(key)));
+        return weakened;
+    }
+
+    public static boolean isFsync(String durability) {
+        return durability.strip().equalsIgnoreCase("fsync");
     }
 
     private static int safety(String key, String value) {
         return switch (key) {
             case MIN_IN_SYNC -> value.matches("\\d{1,9}") ? Integer.parseInt(value) : 1;
-            case DURABILITY -> value.equalsIgnoreCase("fsync") ? 1 : 0;
+            case DURABILITY -> isFsync(value) ? 1 : 0;
             case UNCLEAN -> Boolean.parseBoolean(value) ? 0 : 1;
             default -> throw new AssertionError(key);
         };

@@ -18,6 +18,7 @@ import moldau.broker.config.Configs;
 import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.controller.ControllerChannel;
+import moldau.broker.controller.MissedDeletions;
 import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.ProducerIds;
 import moldau.broker.coordinator.TransactionCoordinators;
@@ -82,7 +83,8 @@ public final class BrokerApis {
         table.put(Api.LIST_OFFSETS, new ListOffsets(shards, parts.observer().clients()));
         table.put(Api.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpoch(shards));
         table.put(Api.DESCRIBE_PRODUCERS, new DescribeProducers(shards));
-        table.put(Api.DELETE_RECORDS, new DeleteRecords(shards));
+        table.put(Api.DELETE_RECORDS,
+                new DeleteRecords(shards, new MissedDeletions(parts.nodeId(), parts.controller())));
         table.put(Api.METADATA, new Metadata(
                 shards, parts.clusterId(), parts.nodeId(), parts.autoCreation(), parts.observer().clients()));
         table.put(Api.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitions(

@@ -7,6 +7,7 @@ import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.controller.MissedDeletions;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
@@ -27,9 +28,11 @@ public final class DeleteRecords implements Handler {
     private static final int CHECKPOINT_WAIT_MS = 30_000;
 
     private final Shards shards;
+    private final MissedDeletions missed;
 
-    public DeleteRecords(Shards shards) {
+    public DeleteRecords(Shards shards, MissedDeletions missed) {
         this.shards = shards;
+        this.missed = missed;
     }
 
     @Override
@@ -57,7 +60,7 @@ public final class DeleteRecords implements Handler {
         gather.allAsked();
     }
 
-    static void delete(
+    void delete(
             Shard shard, String topic, DeleteRecordsRequest.Partition row, int timeoutMs,
             Consumer<DeleteRecordsResponse.Partition> reply) {
         Partition partition = shard.partition(topic, row.partitionIndex());
@@ -87,12 +90,13 @@ public final class DeleteRecords implements Handler {
     }
 
     /// Waits until the new start is on the leader's disk, and the followers have raised the start of their logs too.
-    /// The request's timeout limits only the wait for the followers.
-    private static final class Deletion implements Waiter {
+    /// For those that are down, the controller keeps it. The request's timeout limits only the wait for the followers.
+    private final class Deletion implements Waiter {
         private final Partition partition;
         private final DeleteRecordsRequest.Partition row;
         private final Consumer<DeleteRecordsResponse.Partition> reply;
         private Loop.Timer timer;
+        private long start;
         private boolean answered;
 
         Deletion(
@@ -104,7 +108,7 @@ public final class DeleteRecords implements Handler {
         }
 
         void await(int timeoutMs) {
-            long start = partition.log().earliestOffset();
+            start = partition.log().earliestOffset();
             partition.whenStartsAt(start, this);
             if (answered) return;
             after(Math.max(0, timeoutMs), () -> {
@@ -126,15 +130,19 @@ public final class DeleteRecords implements Handler {
 
         @Override
         public void committed() {
-            if (!answered) say(answer(row, partition.lowWatermark(), Errors.NONE));
+            if (answered) return;
+            DeleteRecordsResponse.Partition done = answer(row, partition.lowWatermark(), Errors.NONE);
+            if (start == 0 || partition.allReplicasStartAt(start)) say(done);
+            else missed.report(partition, start, error -> say(error == Errors.NONE ? done : answer(row, -1, error)));
         }
 
         @Override
         public void failed(short error) {
-            if (!answered) say(answer(row, -1, error));
+            say(answer(row, -1, error));
         }
 
         private void say(DeleteRecordsResponse.Partition answer) {
+            if (answered) return;
             answered = true;
             if (timer != null) timer.cancel();
             reply.accept(answer);

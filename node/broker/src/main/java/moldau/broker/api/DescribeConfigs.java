@@ -12,6 +12,7 @@ import moldau.broker.config.ConfigEntry;
 import moldau.broker.config.ConfigLayers;
 import moldau.broker.config.Configs;
 import moldau.broker.config.InternalTopics;
+import moldau.broker.config.ReplicationFit;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.logging.LogLevels;
@@ -86,7 +87,7 @@ public final class DescribeConfigs implements Handler {
                     yield found(asked, body, List.of()).withConfigs(mirrors.get().encode());
                 }
                 yield name.equals(Integer.toString(nodeId))
-                        ? found(asked, body, ConfigDescriptions.broker(layers, wanted))
+                        ? found(asked, body, ReplicationFit.inForce(ConfigDescriptions.broker(layers, wanted), image))
                         : wrong(asked, Errors.INVALID_REQUEST, notUs(name));
             }
             case ConfigResource.BROKER_LOGGER -> {

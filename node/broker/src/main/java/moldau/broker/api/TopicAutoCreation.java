@@ -9,6 +9,7 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.GroupCoordinatorSettings;
+import moldau.broker.config.ReplicationFit;
 import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.config.TopicSettings;
 import moldau.broker.config.TransactionSettings;
@@ -60,18 +61,17 @@ public final class TopicAutoCreation implements AutoCreation {
         return switch (name) {
             case CoordinatorTopics.OFFSETS -> internal(name,
                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_NUM_PARTITIONS),
-                    settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR),
+                    GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR,
                     List.of(config(TopicSettings.CLEANUP_POLICY.key(), "compact"),
                             config(TopicSettings.COMPRESSION_TYPE.key(), "producer"),
                             config(TopicSettings.SEGMENT_BYTES.key(),
                                     settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_SEGMENT_BYTES))));
             case CoordinatorTopics.TRANSACTIONS -> internal(name,
                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_NUM_PARTITIONS),
-                    settings.get(TransactionSettings.TRANSACTION_STATE_LOG_REPLICATION_FACTOR),
+                    TransactionSettings.TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
                     List.of(config(TopicSettings.CLEANUP_POLICY.key(), "compact"),
                             config(TopicSettings.COMPRESSION_TYPE.key(), "uncompressed"),
-                            config(TopicSettings.MIN_INSYNC_REPLICAS.key(),
-                                    settings.get(TransactionSettings.TRANSACTION_STATE_LOG_MIN_ISR)),
+                            minimum(TransactionSettings.TRANSACTION_STATE_LOG_MIN_ISR),
                             config(TopicSettings.SEGMENT_BYTES.key(),
                                     settings.get(TransactionSettings.TRANSACTION_STATE_LOG_SEGMENT_BYTES)),
                             config(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE.key(), false)));
@@ -82,28 +82,22 @@ public final class TopicAutoCreation implements AutoCreation {
                             config(TopicSettings.COMPRESSION_TYPE.key(), "producer"),
                             config(TopicSettings.RETENTION_MS.key(), -1),
                             config(TopicSettings.RETENTION_BYTES.key(), -1),
-                            config(TopicSettings.MIN_INSYNC_REPLICAS.key(),
-                                    settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)),
+                            minimum(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR),
                             config(TopicSettings.SEGMENT_BYTES.key(),
                                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES))));
             default -> CreateTopicsRequest.Topic.DEFAULT
                     .withName(name)
                     .withNumPartitions(given(BrokerSettings.NUM_PARTITIONS))
-                    .withReplicationFactor(replication());
+                    .withReplicationFactor((short) given(BrokerSettings.DEFAULT_REPLICATION_FACTOR));
         };
     }
 
     /// Without a persister Kafka makes no such topic, so its queues run on fewer brokers than that would need. Here
     /// the state is kept all the same, as any topic is.
-    private short shareStateReplication() {
-        return settings.get(ShareGroupSettings.GROUP_SHARE_PERSISTER_CLASS_NAME).isEmpty() ? replication()
-                : settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR);
-    }
-
-    /// Where the number is fitted to the cluster, the controller has to choose it.
-    private short replication() {
-        boolean isFitted = settings.get(BrokerSettings.MOLDAU_REPLICATION_FITS_CLUSTER);
-        return (short) (isFitted ? -1 : given(BrokerSettings.DEFAULT_REPLICATION_FACTOR));
+    private Setting<? extends Number> shareStateReplication() {
+        return settings.get(ShareGroupSettings.GROUP_SHARE_PERSISTER_CLASS_NAME).isEmpty()
+                ? BrokerSettings.DEFAULT_REPLICATION_FACTOR
+                : ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
     }
 
     /// What this broker was told; -1, the controller's default, if it was told nothing.
@@ -111,13 +105,18 @@ public final class TopicAutoCreation implements AutoCreation {
         return settings.isGiven(setting) ? settings.get(setting) : -1;
     }
 
-    private static CreateTopicsRequest.Topic internal(
-            String name, int partitions, short replication, List<CreateTopicsRequest.Config> configs) {
+    private CreateTopicsRequest.Topic internal(String name, int partitions, Setting<? extends Number> replication,
+            List<CreateTopicsRequest.Config> configs) {
         return CreateTopicsRequest.Topic.DEFAULT
                 .withName(name)
                 .withNumPartitions(partitions)
-                .withReplicationFactor(replication)
+                .withReplicationFactor(settings.get(replication).shortValue())
+                .withIsFitted(!settings.isGiven(replication))
                 .withConfigs(configs);
+    }
+
+    private CreateTopicsRequest.Config minimum(Setting<?> setting) {
+        return config(TopicSettings.MIN_INSYNC_REPLICAS.key(), ReplicationFit.minimum(settings, setting));
     }
 
     private static CreateTopicsRequest.Config config(String name, Object value) {

@@ -21,7 +21,8 @@ public final class BalanceSettings {
     public static final Setting<String> MOLDAU_BALANCE =
             TABLE.add(ofString("moldau.balance", "advise").oneOf("off", "advise", "act").clusterWide().internal()
                     .note("Whether the balancer moves replicas without a command (`act`), only reports what should "
-                            + "move (`advise`), or does neither."));
+                            + "move (`advise`), or does neither. Topics gain the replicas of their default unless it "
+                            + "is `off`."));
     public static final Setting<Long> MOLDAU_BALANCE_LOST_BROKER_MS =
             TABLE.add(ofLong("moldau.balance.lost.broker.ms", 900_000).between(1_000, YEAR_MS).clusterWide().internal()
                     .note("How long a broker is away, or a log directory offline, before its replicas are replaced."));

@@ -73,7 +73,8 @@ public final class BrokerSettings {
                     .note("A policy that may refuse new topics."));
     public static final Setting<Integer> DEFAULT_REPLICATION_FACTOR =
             TABLE.add(ofInt("default.replication.factor", 1)
-                    .note("Replicas of a topic that is created without a number of them."));
+                    .note("Replicas of a topic that is created without a number of them. Unless it is set, a topic "
+                            + "gets one for each broker, up to three, and gains them as brokers arrive."));
     public static final Setting<Integer> DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS =
             TABLE.add(ofInt("delete.records.purgatory.purge.interval.requests", 1)
                     .note("Answered record deletions that may pile up before they are swept out."));
@@ -287,12 +288,12 @@ public final class BrokerSettings {
     /// Ours: for clusters that begin with one node and grow.
     public static final Setting<Boolean> MOLDAU_REPLICATION_FITS_CLUSTER =
             TABLE.add(ofBoolean("moldau.replication.fits.cluster", false).internal()
-                    .note("Whether a replication factor that comes from a setting is lowered to the number of "
-                            + "brokers."));
+                    .note("Marks a file that 1.0.0 has generated: its replication factors of 3 and its minimums count "
+                            + "as not set, and the cluster's topics gain replicas. Do not set it."));
 
     /// Off by default, because people also delete topics for legal reasons. The active controller's value counts.
     public static final Setting<Integer> MOLDAU_TOPIC_UNDELETE_HOURS =
-            TABLE.add(ofInt("moldau.topic.undelete.hours", 0).between(0, 8760).clusterWide().internal()
+            TABLE.add(ofInt("moldau.topic.undelete.hours", 24).between(0, 8760).clusterWide().internal()
                     .note("For how many hours a deleted topic can be undeleted; 0 deletes topics for good."));
     public static final Setting<Integer> MOLDAU_TOPIC_UNDELETE_FREE_PERCENT =
             TABLE.add(ofInt("moldau.topic.undelete.min.free.percent", 10).between(0, 100).clusterWide().internal()

@@ -12,6 +12,7 @@ import moldau.base.settings.UpdateMode;
 import moldau.broker.config.ConfigEntry.Synonym;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.HashOrder;
+import moldau.wire.inventory.SafeReplication;
 
 /// The answers of DescribeConfigs. `wanted` names the keys asked for; empty means all, but for our
 /// own and internal ones that nobody set.
@@ -64,8 +65,12 @@ public final class ConfigDescriptions {
         for (Setting<?> setting : TopicSettings.TABLE.all()) {
             String own = overrides.get(setting.key());
             if (!isWanted(setting, wanted, own != null)) continue;
-            entries.add(child(layers, setting, effective, own,
-                    TopicDefaults.synonym(setting.key()), ConfigSource.TOPIC));
+            ConfigEntry entry =
+                    child(layers, setting, effective, own, TopicDefaults.synonym(setting.key()), ConfigSource.TOPIC);
+            // Tools that enforce a topic's settings would try to delete a value that looks like the topic's own.
+            boolean isFitted =
+                    setting == TopicSettings.MIN_INSYNC_REPLICAS && SafeReplication.FITTED_MINIMUM.equals(own);
+            entries.add(isFitted ? entry.asDefault(entry.value()) : entry);
         }
         return entries;
     }

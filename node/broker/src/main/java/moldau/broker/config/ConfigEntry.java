@@ -22,4 +22,10 @@ public record ConfigEntry(
     ///
     /// @param value as written there; null if it may not be shown
     public record Synonym(String key, String value, ConfigSource source) {}
+
+    /// The same setting, with a value that no layer has given.
+    ConfigEntry asDefault(String text) {
+        return new ConfigEntry(key, text, type, ConfigSource.DEFAULT, isReadOnly, isSensitive,
+                List.of(new Synonym(key, text, ConfigSource.DEFAULT)), note);
+    }
 }

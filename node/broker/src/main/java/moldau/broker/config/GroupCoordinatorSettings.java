@@ -188,7 +188,7 @@ public final class GroupCoordinatorSettings {
                     .note("Partitions of the offsets topic; not to be changed later."));
     public static final Setting<Short> OFFSETS_TOPIC_REPLICATION_FACTOR =
             TABLE.add(ofShort("offsets.topic.replication.factor", 3).atLeast(1).high()
-                    .note("Replicas of the offsets topic."));
+                    .note("Replicas of the offsets topic; unless it is set, at most one for each broker."));
     public static final Setting<Integer> OFFSETS_TOPIC_SEGMENT_BYTES =
             TABLE.add(ofInt("offsets.topic.segment.bytes", 104_857_600).atLeast(1).high()
                     .note("Segment size of the offsets topic."));

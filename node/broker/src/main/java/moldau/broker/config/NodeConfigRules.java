@@ -42,7 +42,17 @@ public final class NodeConfigRules implements ConfigRules {
     }
 
     @Override
-    public boolean fitsReplicationToCluster() {
+    public boolean isReplicationGiven() {
+        return file.effective().isGiven(BrokerSettings.DEFAULT_REPLICATION_FACTOR);
+    }
+
+    @Override
+    public boolean isMinInSyncGiven() {
+        return ReplicationFit.givenMinimum(file.effective()) > 0;
+    }
+
+    @Override
+    public boolean adoptsTopics() {
         return file.effective().get(BrokerSettings.MOLDAU_REPLICATION_FITS_CLUSTER);
     }
 

@@ -70,6 +70,7 @@ public record NodeSettings(
         Map<String, String> texts = new TreeMap<>(given);
         List<String> complaints = new ArrayList<>();
         alignIds(texts, complaints);
+        ReplicationFit.forgetGenerated(texts);
         return switch (Settings.parse(BrokerSettings.TABLE, texts)) {
             case Settings.Parsed.Good(Settings settings) ->
                     new NodeReading(settings, complaints).read();
@@ -81,8 +82,7 @@ public record NodeSettings(
     }
 
     /// The settings of a node that was told nothing: one node for development, broker and
-    /// controller in one process, loopback only, every acknowledged batch on disk, small internal
-    /// topics.
+    /// controller in one process, loopback only.
     ///
     /// @param changes settings that differ, from the command line
     public static Read development(Map<String, String> changes) {
@@ -105,12 +105,7 @@ public record NodeSettings(
             Map.entry(QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS.key(), "200"),
             Map.entry(BrokerSettings.LOG_DIRS.key(), "moldau-data"),
             Map.entry(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE.key(), "false"),
-            Map.entry(GroupCoordinatorSettings.GROUP_INITIAL_REBALANCE_DELAY_MS.key(), "0"),
-            Map.entry(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR.key(), "1"),
-            Map.entry(TransactionSettings.TRANSACTION_STATE_LOG_REPLICATION_FACTOR.key(), "1"),
-            Map.entry(TransactionSettings.TRANSACTION_STATE_LOG_MIN_ISR.key(), "1"),
-            Map.entry(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR.key(), "1"),
-            Map.entry(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR.key(), "1"));
+            Map.entry(GroupCoordinatorSettings.GROUP_INITIAL_REBALANCE_DELAY_MS.key(), "0"));
 
     public int nodeId() {
         return settings.get(BrokerSettings.NODE_ID);

@@ -9,7 +9,6 @@ import static moldau.base.settings.Setting.ofString;
 import java.util.List;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
-import moldau.state.cluster.LogComparison;
 
 /// The metadata quorum: controllers, their log, and how brokers stay registered.
 /// See [BrokerSettings].
@@ -136,10 +135,6 @@ public final class QuorumSettings {
     public static final Setting<Long> UNCLEAN_LEADER_ELECTION_INTERVAL_MS =
             TABLE.add(ofLong("unclean.leader.election.interval.ms", 300_000).atLeast(1).internal()
                     .note("How often the controller looks for partitions that need an unclean election."));
-    public static final Setting<Integer> MOLDAU_ELECTION_WAIT_MS =
-            TABLE.add(ofInt(LogComparison.WAIT_SETTING, LogComparison.WAIT_MS_DEFAULT).atLeast(0).clusterWide()
-                    .internal().note("When no replica is known to be complete, how long the controller waits for"
-                            + " those that are down before it elects the most complete of the others."));
 
     private QuorumSettings() {}
 }

@@ -88,9 +88,9 @@ public final class ReplicationSettings {
             "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
     public static final Setting<Long> MOLDAU_REPAIR_WAIT_MS =
-            TABLE.add(ofLong("moldau.repair.wait.ms", 86_400_000).atLeast(0).clusterWide().internal()
+            TABLE.add(ofLong("moldau.repair.wait.ms", Long.MAX_VALUE).atLeast(0).clusterWide().internal()
                     .note("How long a replica that has lost segments waits for brokers that do not answer, or for"
-                            + " disk space, before it gives up the records."));
+                            + " disk space, before it gives up the records. By default, there is no limit."));
 
     private ReplicationSettings() {}
 

@@ -135,7 +135,7 @@ public final class ShareGroupSettings {
                     .note("Codec of the share state topic, by number."));
     public static final Setting<Short> SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR =
             TABLE.add(ofShort("share.coordinator.state.topic.min.isr", 2).atLeast(1).high()
-                    .note("In-sync replicas the share state topic needs."));
+                    .note("In-sync replicas the share state topic needs; unless it is set, only with three replicas."));
     public static final Setting<Integer> SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS =
             TABLE.add(ofInt("share.coordinator.state.topic.num.partitions", 50).atLeast(1).high()
                     .note("Partitions of the share state topic; not to be changed later."));
@@ -146,7 +146,7 @@ public final class ShareGroupSettings {
     public static final Setting<Short> SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR =
             TABLE.add(ofShort("share.coordinator.state.topic.replication.factor", 3).atLeast(1)
                     .high()
-                    .note("Replicas of the share state topic."));
+                    .note("Replicas of the share state topic; unless it is set, at most one for each broker."));
     public static final Setting<Integer> SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES =
             TABLE.add(ofInt("share.coordinator.state.topic.segment.bytes", 104_857_600).atLeast(1)
                     .high()

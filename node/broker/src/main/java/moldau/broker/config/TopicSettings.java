@@ -83,7 +83,8 @@ public final class TopicSettings {
                             + "other is left."), Setting::high);
     public static final Setting<Integer> MIN_INSYNC_REPLICAS =
             inherited("min.insync.replicas", ofInt("min.insync.replicas", 1).atLeast(1)
-                    .note("In-sync replicas needed for a write that asks for all."), Setting::high);
+                    .note("In-sync replicas needed for a write that asks for all. Unless it is set, a topic with three "
+                            + "or more replicas needs 2."), Setting::high);
     public static final Setting<String> COMPRESSION_TYPE =
             inherited("compression.type", ofString("compression.type", "producer")
                     .oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")

@@ -43,13 +43,13 @@ public final class TransactionSettings {
                     .note("Bytes read at a time while a transaction coordinator loads."));
     public static final Setting<Integer> TRANSACTION_STATE_LOG_MIN_ISR =
             TABLE.add(ofInt("transaction.state.log.min.isr", 2).atLeast(1).high()
-                    .note("In-sync replicas the transaction topic needs."));
+                    .note("In-sync replicas the transaction topic needs; unless it is set, only with three replicas."));
     public static final Setting<Integer> TRANSACTION_STATE_LOG_NUM_PARTITIONS =
             TABLE.add(ofInt("transaction.state.log.num.partitions", 50).atLeast(1).high()
                     .note("Partitions of the transaction topic; not to be changed later."));
     public static final Setting<Short> TRANSACTION_STATE_LOG_REPLICATION_FACTOR =
             TABLE.add(ofShort("transaction.state.log.replication.factor", 3).atLeast(1).high()
-                    .note("Replicas of the transaction topic."));
+                    .note("Replicas of the transaction topic; unless it is set, at most one for each broker."));
     public static final Setting<Integer> TRANSACTION_STATE_LOG_SEGMENT_BYTES =
             TABLE.add(ofInt("transaction.state.log.segment.bytes", 104_857_600).atLeast(1).high()
                     .note("Segment size of the transaction topic."));

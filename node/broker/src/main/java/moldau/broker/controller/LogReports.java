@@ -122,6 +122,6 @@ public final class LogReports implements Component {
         return new AssignReplicasToDirsRequest.LogReport(partition.topicId(), partition.name().partition(),
                 partition.knownEpoch(), log.endOffset(), log.highWatermark(), log.losses().firstGap() != null,
                 epochs.subList(Math.max(0, epochs.size() - EPOCHS_MAX), epochs.size()),
-                Roles.reportedEpoch(lineage, partition.replica()));
+                Roles.reportedEpoch(lineage, partition.replica()), partition.hasAllConfirmed());
     }
 }

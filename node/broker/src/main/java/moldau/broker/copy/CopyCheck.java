@@ -2,9 +2,11 @@ package moldau.broker.copy;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Clock;
 import moldau.base.Disk;
@@ -14,6 +16,7 @@ import moldau.base.Task;
 import moldau.base.World;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
+import moldau.broker.copy.CopyTable.Verdict;
 import moldau.broker.metadata.AddressFile;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.NodeAddress;
@@ -31,7 +34,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// The other nodes cannot tell a copy from its original, and may run Apache Kafka. So the copy checks itself, with
 /// requests that change nothing: an [AddressProbe] and a [QuorumInquiry]. A node that binds to the address at which its
-/// disk was in use needs neither. On the controller's loop.
+/// disk was in use needs neither. This class only asks and waits, and the [CopyTable] decides.
+/// On the controller's loop.
 public final class CopyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CopyCheck.class);
 
@@ -52,16 +56,14 @@ public final class CopyCheck {
     private final Peers controllers;
     private final Peers brokers;
     private final Map<Endpoint, Integer> toAsk = new LinkedHashMap<>();
-    private final Absence.Facts facts;
+    private final Absence.Disk known;
     private final long restartMs;
     private final long fetchTimeoutMs;
-    /// Whether the settings name none of the voters that the disk has.
-    private final boolean isMeantForOthers;
     /// Those that have not been found to lead to this process.
     private final List<NodeAddress> watched;
     private final List<NodeAddress> notProbed;
     private Absence absence;
-    private Absence.Verdict verdict;
+    private Verdict verdict;
     /// Null once the node has been admitted.
     private Task admitted;
     private Consumer<OriginalRunning> refused;
@@ -93,10 +95,14 @@ public final class CopyCheck {
         toAsk.putAll(voters);
         for (Endpoint each : node.bootstrap()) toAsk.putIfAbsent(each, Addressee.ANY_NODE);
         if (residence.current() != null) toAsk.remove(residence.current().at());
-        isMeantForOthers = node.voters().isEmpty() && !voters.isEmpty()
-                && Collections.disjoint(voters.keySet(), node.bootstrap());
-        facts = new Absence.Facts(residence.isCopy(), self.wasStopped(),
-                !voters.isEmpty() && !parts.voters().hasStranded(), parts.log().endOffset());
+        Set<CopyFact> facts = EnumSet.noneOf(CopyFact.class);
+        Absence.note(facts, CopyFact.KNOWN_COPY, residence.isCopy());
+        Absence.note(facts, CopyFact.STOPPED_CLEANLY, self.wasStopped());
+        Absence.note(facts, CopyFact.NEEDS_OTHERS, !voters.isEmpty() && !parts.voters().hasStranded());
+        Absence.note(facts, CopyFact.MEANT_FOR_OTHERS, node.voters().isEmpty() && !voters.isEmpty()
+                && Collections.disjoint(voters.keySet(), node.bootstrap()));
+        int majority = (voters.size() + (node.isController() ? 1 : 0)) / 2 + 1;
+        known = new Absence.Disk(facts, parts.log().endOffset(), majority);
         restartMs = (long) RESTART_SESSIONS * node.settings().get(QuorumSettings.BROKER_SESSION_TIMEOUT_MS);
         fetchTimeoutMs = node.settings().get(QuorumSettings.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS);
         watched = new ArrayList<>(residence.ofOriginal());
@@ -118,14 +124,14 @@ public final class CopyCheck {
     public void start(Task admitted, Consumer<OriginalRunning> refused) {
         this.admitted = admitted;
         this.refused = refused;
-        absence = new Absence(facts, restartMs, fetchTimeoutMs, clock.nowMs());
+        absence = new Absence(known, restartMs, fetchTimeoutMs, clock.nowMs());
         List.copyOf(watched).forEach(this::probe);
         inquire();
     }
 
     /// Returns why the node waits for its cluster, or null if it does not.
     public String hindrance() {
-        return verdict != Absence.Verdict.CLUSTER_DOWN ? null : "its data was last used at " + residence.latest()
+        return verdict != Verdict.CLUSTER_DOWN ? null : "its data was last used at " + residence.latest()
                 + ", and no other controller of that cluster answers at " + toAsk.entrySet().stream()
                         .filter(each -> each.getValue() != Addressee.ANY_NODE).map(Map.Entry::getKey).toList()
                 + ". To start copies of all nodes at new addresses, first run `moldau server restore"
@@ -176,25 +182,24 @@ public final class CopyCheck {
             later(INQUIRY_PAUSE_MS / 10, () -> judge(report, askedMs));
             return;
         }
-        Absence.Verdict before = verdict;
+        Verdict before = verdict;
         verdict = absence.judge(report, askedMs, hasMoved);
-        if (verdict == Absence.Verdict.RUNNING) {
-            refuse("the original is running, and keeps fetching from the active controller");
-        } else if (verdict == Absence.Verdict.LEADING) {
-            refuse("the original is running, and the other controllers keep fetching from it");
-        } else if (hasMoved && residence.isCopy() && isMeantForOthers) {
-            refuse("the original was running at " + residence.home() + ", and controller.quorum.bootstrap.servers"
-                    + " names none of its cluster's controllers, as it must for a move");
-        } else if (verdict == Absence.Verdict.GONE) {
-            admit(hasMoved);
-        } else {
-            if (verdict != before) tellWait(hasMoved);
-            later(INQUIRY_PAUSE_MS, this::inquire);
+        switch (verdict) {
+            case RUNNING -> refuse("the original is running, and keeps fetching from the active controller");
+            case LEADING -> refuse("the original is running, and the other controllers keep fetching from it");
+            case STRAYED -> refuse("the original was running at " + residence.home() + ", and"
+                    + " controller.quorum.bootstrap.servers names none of its cluster's controllers, as it must for a"
+                    + " move");
+            case GONE -> admit(hasMoved);
+            case MAY_RETURN, CLUSTER_DOWN -> {
+                if (verdict != before) tellWait(hasMoved);
+                later(INQUIRY_PAUSE_MS, this::inquire);
+            }
         }
     }
 
     private void tellWait(boolean hasMoved) {
-        if (verdict == Absence.Verdict.CLUSTER_DOWN) {
+        if (verdict == Verdict.CLUSTER_DOWN) {
             LOG.warn("This node waits, because {}", hindrance());
         } else {
             LOG.info("This node waits for up to {} ms, in case its data is a copy and the original{} is restarting",

@@ -36,13 +36,15 @@ final class QuorumInquiry {
     private final Consumer<Report> then;
     private int missing;
     private boolean hasVoter;
+    private int electing;
     /// Null until a voter has said that it follows a leader.
     private Report.Led led;
     private boolean isOver;
 
     sealed interface Report {
         /// @param hasVoter whether one of the other voters has answered
-        record NoLeader(boolean hasVoter) implements Report {}
+        /// @param electing how many of them take part in the quorum
+        record NoLeader(boolean hasVoter, int electing) implements Report {}
 
         /// A voter is in touch with a leader, which has not answered itself.
         ///
@@ -67,7 +69,7 @@ final class QuorumInquiry {
     /// @param controllers the id of the voter at each address, or [Addressee#ANY_NODE] for a bootstrap server
     void ask(Peers peers, Map<Endpoint, Integer> controllers) {
         missing = controllers.size();
-        if (missing == 0) end(new Report.NoLeader(false));
+        if (missing == 0) end(new Report.NoLeader(false, 0));
         controllers.forEach((at, id) -> peers.to(id, at).ask(REQUEST, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
@@ -106,6 +108,8 @@ final class QuorumInquiry {
                     led = new Report.Led(answer.leaderId() == self.id(), ((VoteResponse) response).nodeEndpoints()
                             .stream().map(each -> new Endpoint(each.host(), each.port())).findFirst().orElse(null));
                 }
+                // A voter that waits for its own check answers with the epoch of the question.
+                if (answer != null && answer.epoch() > 0) electing++;
                 noLeader(true);
             }
 
@@ -118,7 +122,7 @@ final class QuorumInquiry {
 
     private void noLeader(boolean isVoter) {
         hasVoter |= isVoter;
-        if (--missing == 0) end(led != null ? led : new Report.NoLeader(hasVoter));
+        if (--missing == 0) end(led != null ? led : new Report.NoLeader(hasVoter, electing));
     }
 
     private void end(Report report) {

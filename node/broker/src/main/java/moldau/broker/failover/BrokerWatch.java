@@ -15,6 +15,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.LeaderPins;
 import moldau.state.cluster.Sorted;
 import moldau.state.cluster.Symptom;
+import moldau.state.cluster.TopicWriters;
 import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.BrokerHeartbeatRequest;
@@ -88,6 +89,7 @@ public final class BrokerWatch {
     /// @param intervalMs when the next heartbeat will follow
     public BrokerHeartbeatRequest testify(BrokerHeartbeatRequest heartbeat, long intervalMs) {
         reported = observe();
+        parts.pins().retainIdempotent(each -> TopicWriters.areUnknown(image.get(), each));
         return parts.pins().addTo(heartbeat, LeaderPins.TOPICS_MAX).withObservations(reported)
                 .withNextWithinMs(intervalMs + silenceTimeoutMs())
                 .withNewestFailoverMs(newestFailoverMs);

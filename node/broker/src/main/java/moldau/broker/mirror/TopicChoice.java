@@ -20,13 +20,7 @@ public final class TopicChoice {
     /// A topic of the source.
     ///
     /// @param id empty if the source has no topic ids
-    public record Offer(String name, String id, boolean isInternal, int partitions, int replicas) {
-        /// Returns the replication factor of its copy: the source's as far as there are brokers, or the default of this
-        /// cluster if that is higher.
-        public int replicasHere(int brokers, int byDefault) {
-            return Math.max(byDefault, Math.min(replicas, brokers));
-        }
-    }
+    public record Offer(String name, String id, boolean isInternal, int partitions, int replicas) {}
 
     public TopicChoice(MirrorDefinition mirror, LocalTopics local) {
         this.mirror = mirror;

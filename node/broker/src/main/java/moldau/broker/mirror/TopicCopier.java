@@ -9,7 +9,9 @@ import java.util.stream.IntStream;
 import moldau.base.Clock;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.FittedTopics;
 import moldau.wire.Errors;
+import moldau.wire.inventory.SafeReplication;
 import moldau.wire.message.CreatePartitionsRequest;
 import moldau.wire.message.CreatePartitionsResponse;
 import moldau.wire.message.CreateTopicsRequest;
@@ -30,12 +32,10 @@ final class TopicCopier {
     private final TargetCluster target;
     private final Clock clock;
     private final boolean hasRemoteStorage;
-    private final int defaultReplicas;
     /// The settings that each topic has at the source and not here, as of the last time that they were read.
     private final Map<String, List<String>> uncopied = new TreeMap<>();
 
-    TopicCopier(TargetCluster target, Clock clock, boolean hasRemoteStorage, int defaultReplicas) {
-        this.defaultReplicas = defaultReplicas;
+    TopicCopier(TargetCluster target, Clock clock, boolean hasRemoteStorage) {
         this.target = target;
         this.clock = clock;
         this.hasRemoteStorage = hasRemoteStorage;
@@ -162,8 +162,8 @@ final class TopicCopier {
 
     /// @return -1 for the controller's default
     private short replicas(SourceCluster.Topic topic) {
-        int replicas = topic.offer().replicasHere(target.brokers().size(), defaultReplicas);
-        return (short) (replicas == defaultReplicas ? -1 : replicas);
+        return SafeReplication.askedForCopy(topic.offer().replicas(), target.image().brokers().size(),
+                FittedTopics.defaultReplicas(target.image()));
     }
 
     private CompletableFuture<Void> grow(SourceCluster.Topic topic) {

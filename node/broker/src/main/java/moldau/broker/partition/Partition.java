@@ -56,6 +56,7 @@ public final class Partition implements LedPartition {
     private Following following;
     private int epoch = -1;
     private int inheritedEpoch = -1;
+    private boolean isInheritedIntact;
     private Task onSynced;
     private CommitListener commitListener;
     private boolean allowsUncleanElection;
@@ -222,8 +223,16 @@ public final class Partition implements LedPartition {
     }
 
     /// Notes that the log's records were written before this process had the replica.
-    public void inheritsRecords() {
+    ///
+    /// @param isIntact whether the log was there, and had lost nothing that was flushed
+    public void inheritsRecords(boolean isIntact) {
         inheritedEpoch = log.epochAt(log.endOffset() - 1);
+        isInheritedIntact = isIntact;
+    }
+
+    /// Whether the log has all that the process before has confirmed to a leader or a producer.
+    public boolean hasAllConfirmed() {
+        return isInheritedIntact && syncing.flushesEveryWrite();
     }
 
     /// The leader epoch of the last record at [#inheritsRecords]; -1 if there was none.
@@ -542,6 +551,11 @@ public final class Partition implements LedPartition {
     /// The least start among all replicas that are alive or eligible to lead, or -1 while that is not known.
     public long lowWatermark() {
         return leastStart(confirmedStart());
+    }
+
+    /// Whether this replica leads, and all replicas have confirmed that they have nothing before `offset`.
+    public boolean allReplicasStartAt(long offset) {
+        return leading != null && leading.lowWatermark(confirmedStart(), _ -> true) >= offset;
     }
 
     /// Whether this replica leads, and no follower that counts for [#lowWatermark] has anything before `offset`.

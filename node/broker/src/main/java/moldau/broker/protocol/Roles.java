@@ -47,8 +47,13 @@ public final class Roles {
         return before != null && before.epoch() == now.leaderEpoch();
     }
 
+    /// A replica that is being added counts for the minimum only once it has been in sync, so that a partition takes
+    /// writes while it gains replicas. If that lowers the minimum, a commit needs all other replicas, and so leaves out
+    /// none that the controller keeps as an eligible leader (I14).
     public static Replicas replicas(PartitionImage now, int self, int minIsr) {
-        return new Replicas(self, now.replicas().toArray(), now.isr().toArray(), minIsr, now.partitionEpoch());
+        int unfinished = now.adding().without(now.complete()).size();
+        int needed = unfinished == 0 ? minIsr : Math.min(minIsr, now.replicas().size() - unfinished);
+        return new Replicas(self, now.replicas().toArray(), now.isr().toArray(), needed, now.partitionEpoch());
     }
 
     /// Whether a replica that does not lead goes on as before.

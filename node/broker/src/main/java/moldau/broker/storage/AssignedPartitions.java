@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.base.LogDir;
 import moldau.base.Loop;
+import moldau.base.RareSituation;
 import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 import moldau.broker.config.TopicSettings;
@@ -31,6 +32,7 @@ import moldau.replication.isr.Replicas;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.DeletedRecords;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
@@ -285,7 +287,10 @@ public final class AssignedPartitions {
         var partition = new Partition(name, wanted.topicId(), opened.directory().disk().dir(),
                 opened.log(), of.rules(), shard);
         partition.tune(of, nodeId);
-        if (!dropped.has(wanted.topicId(), name.partition())) partition.inheritsRecords();
+        if (!dropped.has(wanted.topicId(), name.partition())) {
+            partition.inheritsRecords(!opened.facts().has(ReplicaFact.ABSENT) && !opened.log().losses().wasShort()
+                    && !opened.directory().untoldLoss().isInherited());
+        }
         dropped.opened(wanted.topicId(), name.partition());
         if (DoubtTable.decide(OnOpening.class, opened.facts()) == OnOpening.DOUBT) {
             opener.doubts().raise(wanted.topicId(), name, partition.directory());
@@ -452,6 +457,7 @@ public final class AssignedPartitions {
         if (again) listener.leadsNoMore(partition);
         var log = partition.log();
         log.purges().limitToLogEnd();
+        makeUpDeletion(partition, image);
         if (Roles.lineage(image, partition.name().topic(), now).isNoteDue(partition.replica())) {
             partition.noteAgreed(now.leaderEpoch());
         }
@@ -461,6 +467,19 @@ public final class AssignedPartitions {
         partition.lead(new Leading(start, replicas, of.durability(), nowMs));
         listener.leads(partition);
         endSourceProducers(partition, image);
+    }
+
+    private static void makeUpDeletion(Partition partition, ClusterImage image) {
+        DeletedRecords deleted = DeletedRecords.of(image, partition.topicId(), partition.index());
+        if (deleted == null) return;
+        var log = partition.log();
+        long ofEpoch = log.endOfEpoch(deleted.leaderEpoch()).endOffset();
+        // A log knows no end of an epoch that is later than all of its own.
+        long start = Math.min(deleted.startOffset(), ofEpoch < 0 ? log.endOffset() : ofEpoch);
+        if (start <= log.earliestOffset()) return;
+        RareSituation.MISSED_DELETION_IS_MADE_UP.mark();
+        // Only committed records can be deleted, so the start is a high watermark too.
+        partition.told(start, start);
     }
 
     private static void endSourceProducers(Partition partition, ClusterImage image) {
@@ -556,6 +575,7 @@ public final class AssignedPartitions {
     /// What the metadata gave to this life may be led. It takes from the former life what that led.
     private void begin(ClusterImage image) {
         registered = true;
+        opener.registered(shard);
         for (Partition each : shard.partitions()) {
             PartitionImage now = image.partition(each.topicId(), each.name().partition());
             if (!each.isGone() && now != null && now.replicas().has(nodeId)) assume(each, now, image);

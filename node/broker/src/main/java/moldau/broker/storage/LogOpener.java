@@ -317,6 +317,7 @@ public final class LogOpener {
         } else if (found || promote(wanted.name(), directory)) {
             OpeningHints hints = directory.hints(wanted.name(), nowMs);
             Log log = openFound(wanted, directory, bench, hints);
+            if (log.losses().wasShort()) noteLoss(wanted, directory);
             if (identify(log, wanted, directory, hints)) return Opened.of(wanted, directory, log, wanted.facts());
             setAside(log, wanted, directory);
             // If the empty log comes to lead without these records, they are reported as lost.
@@ -325,8 +326,29 @@ public final class LogOpener {
             }
         }
         if (isOccupied(directory, wanted)) return null;
+        noteLoss(wanted, directory);
         Log log = create(wanted, directory, ofLost, nowMs);
         return Opened.of(wanted, directory, log, wanted.facts().and(ReplicaFact.ABSENT, true));
+    }
+
+    private static void noteLoss(Wanted wanted, DataDirectory directory) {
+        if (!wanted.facts().has(ReplicaFact.INHERITED)) return;
+        try {
+            directory.untoldLoss().note();
+        } catch (DiskFault fault) {
+            // A broker with a full disk has to start, or nobody could delete a topic from it.
+            if (fault.kind() != DiskFault.Kind.FULL) throw fault;
+        }
+    }
+
+    /// The metadata has this process's registration.
+    void registered(Shard shard) {
+        for (DataDirectory each : dirs.found()) {
+            if (!each.untoldLoss().registered() || isOffline(each)) continue;
+            shard.work(each.disk().dir()).run(null, each.untoldLoss()::forget, shard.loop(), failure -> {
+                if (failure != null) failures.failed(each, failure);
+            });
+        }
     }
 
     /// @param ofLost what is known of the log that the new one replaces; null if there was none

@@ -12,6 +12,7 @@ import moldau.base.fault.Malformed;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.GroupCoordinatorSettings;
+import moldau.broker.config.ReplicationFit;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.config.TieringSettings;
 import moldau.broker.config.TopicSettings;
@@ -133,13 +134,16 @@ final class CatalogReader {
         short replicas = wanted.isGiven(TierStoreSettings.REPLICAS) ? wanted.get(TierStoreSettings.REPLICAS)
                 : (short) Math.min(TierStoreSettings.REPLICAS.preset(),
                         tier.settings().get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR));
-        var topic = CreateTopicsRequest.Topic.DEFAULT.withName(NAME)
+        boolean isFitted = !wanted.isGiven(TierStoreSettings.REPLICAS)
+                && !tier.settings().isGiven(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR);
+        var topic = CreateTopicsRequest.Topic.DEFAULT.withName(NAME).withIsFitted(isFitted)
                 .withNumPartitions(wanted.get(TierStoreSettings.PARTITIONS)).withReplicationFactor(replicas)
                 .withConfigs(List.of(config(TopicSettings.CLEANUP_POLICY, "delete"),
                         config(TopicSettings.RETENTION_MS, wanted.get(TierStoreSettings.RETENTION_MS)),
                         config(TopicSettings.RETENTION_BYTES, -1),
                         config(TopicSettings.MIN_INSYNC_REPLICAS,
-                                Math.min(replicas, wanted.get(TierStoreSettings.MIN_ISR)))));
+                                isFitted ? ReplicationFit.minimum(wanted, TierStoreSettings.MIN_ISR)
+                                        : Math.min(replicas, wanted.get(TierStoreSettings.MIN_ISR)))));
         isCreating = true;
         channels.controller.ask(CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(CREATE_MS),
                 CREATE_VERSION, shard.loop(), response -> {

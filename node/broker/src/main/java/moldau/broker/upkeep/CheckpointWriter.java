@@ -60,8 +60,8 @@ public final class CheckpointWriter {
         schedule(directory, kind).noted(shard, offsets).ticked(shard);
     }
 
-    /// Runs `written` on `loop` when the start offsets that were noted for `directory` are durable, or have found the
-    /// disk full. After any other failure, `failed` runs instead.
+    /// Runs `written` on `loop` when the start offsets that were noted for `directory` are durable. After a failure,
+    /// also for want of room, `failed` runs instead.
     void whenStartsWritten(LogDir directory, Loop loop, Task written, Task failed) {
         schedule(directory, Logs.Checkpoint.LOG_START).await(new Waiter(loop, written, failed));
     }
@@ -127,8 +127,7 @@ public final class CheckpointWriter {
                 hasFailed = false;
             } catch (DiskFault fault) {
                 // What is on disk is older and still true, so a full disk takes no directory offline.
-                hasFailed = fault.kind() != DiskFault.Kind.FULL;
-                if (hasFailed) throw fault;
+                if (fault.kind() != DiskFault.Kind.FULL) throw fault;
             } finally {
                 for (Waiter each : served) each.loop().insist(hasFailed ? each.failed() : each.written());
             }

@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.Weather;
+import moldau.broker.controller.MissedDeletions;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.message.AssignReplicasToDirsRequest;
+import moldau.wire.message.AssignReplicasToDirsResponse;
 import moldau.wire.message.DeleteRecordsRequest;
 import moldau.wire.message.DeleteRecordsResponse;
 import moldau.wire.record.PartitionChangeRecord;
@@ -28,6 +31,7 @@ class DeleteRecordsTest {
     private final TwoLoops broker = new TwoLoops(1, Weather.CALM);
     private final Shard shard = broker.shard(0);
     private final List<DeleteRecordsResponse.Partition> answers = new ArrayList<>();
+    private final List<AssignReplicasToDirsRequest.StartReport> reported = new ArrayList<>();
 
     @BeforeEach
     void appendRecords() {
@@ -38,7 +42,11 @@ class DeleteRecordsTest {
 
     private void deleteBefore(long offset) {
         var row = new DeleteRecordsRequest.Partition(0, offset);
-        broker.on(shard.loop(), () -> DeleteRecords.delete(shard, "orders", row, 0, answers::add));
+        var handler = new DeleteRecords(null, new MissedDeletions(1, (_, question, _, _, reply) -> {
+            reported.addAll(((AssignReplicasToDirsRequest) question).startReports());
+            reply.accept(AssignReplicasToDirsResponse.DEFAULT);
+        }));
+        broker.on(shard.loop(), () -> handler.delete(shard, "orders", row, 0, answers::add));
         broker.universe.run(SECOND);
     }
 
@@ -74,9 +82,10 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void aFencedReplicaThatCannotLeadIsNotAwaited() {
+    void aFencedReplicaThatCannotLeadIsNotAwaitedAndTheControllerKeepsTheStart() {
         deleteBesideAFencedReplica(List.of());
 
+        assertEquals(List.of(2L), reported.stream().map(AssignReplicasToDirsRequest.StartReport::startOffset).toList());
         assertEquals(List.of(new DeleteRecordsResponse.Partition(0, 2, Errors.NONE)), answers);
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.base.settings.PropertiesText;
+import moldau.base.settings.Settings;
 import moldau.log.LogSettings;
 import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
@@ -40,8 +41,21 @@ class NodeSettingsTest {
         assertEquals(List.of(), node.warnings());
         assertEquals(LogSettings.Durability.FSYNC, TopicConfigs.log(
                 TopicConfigs.effective(ConfigLayers.of(node), Map.of())).durability());
-        assertEquals((short) 1, node.settings()
-                .get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR));
+        assertFalse(node.settings().isGiven(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR));
+    }
+
+    @Test
+    void theNumbersThatTheLastReleaseHasGeneratedCountAsNotSet() {
+        var file = new HashMap<>(Map.of("default.replication.factor", "3", "min.insync.replicas", "1",
+                "offsets.topic.replication.factor", "2"));
+        assertEquals(3, ReplicationFit.givenFactor(Nodes.development(file).settings()));
+
+        file.put("moldau.replication.fits.cluster", "true");
+        Settings read = Nodes.development(file).settings();
+
+        assertEquals(0, ReplicationFit.givenFactor(read));
+        assertEquals(0, ReplicationFit.givenMinimum(read));
+        assertEquals((short) 2, read.get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR));
     }
 
     /// Else its segments would wait for a copy for ever.

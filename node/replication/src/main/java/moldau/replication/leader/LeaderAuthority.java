@@ -46,6 +46,7 @@ public final class LeaderAuthority<P extends LedPartition> {
     public WriteVerdict admit(P partition, WriteKind kind, long nowMs) {
         assert partition.isLeader() : partition;
         if (failsOverFast && kind != WriteKind.IDEMPOTENT) pins.pin(partition, kind, nowMs);
+        if (failsOverFast && kind == WriteKind.IDEMPOTENT) pins.writtenIdempotently(partition);
         if (kind == WriteKind.UNACKNOWLEDGED) handovers.cancel(partition, nowMs);
         if (kind == WriteKind.PLAIN && planned.stopsWrites(partition, nowMs)) return WriteVerdict.HOLD;
         if (handovers.stage(partition).stopsWrites()) return WriteVerdict.HANDING_OVER;

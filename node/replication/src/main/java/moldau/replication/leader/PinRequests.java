@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import moldau.base.Task;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
@@ -17,6 +18,8 @@ import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 public final class PinRequests {
     /// How many event loops want each topic pinned.
     private final Map<Uuid, Integer> topics = new TreeMap<>();
+    /// The topics that have taken an idempotent write, until the controller knows of a write to them.
+    private final Set<Uuid> idempotent = new LinkedHashSet<>();
     private final Set<Released> released = new LinkedHashSet<>();
     /// Complete before the broker starts.
     private final List<Task> listeners = new ArrayList<>();
@@ -46,6 +49,15 @@ public final class PinRequests {
     synchronized void unpin(Uuid topicId) {
         assert topics.containsKey(topicId) : topicId;
         if (topics.compute(topicId, (_, loops) -> loops == 1 ? null : loops - 1) == null) version++;
+    }
+
+    synchronized void writtenIdempotently(Uuid topicId) {
+        if (idempotent.add(topicId)) requestHeartbeat();
+    }
+
+    /// Forgets the idempotent writes that the controller need not hear of.
+    public synchronized void retainIdempotent(Predicate<Uuid> isNews) {
+        idempotent.removeIf(isNews.negate());
     }
 
     /// Lets the controller give the partition to another replica.
@@ -78,6 +90,7 @@ public final class PinRequests {
         hasUnsentChanges = false;
         return heartbeat.withPinsVersion(version)
                 .withPinnedTopics(topics.keySet().stream().limit(topicsMax + 1L).toList())
+                .withIdempotentTopics(idempotent.stream().limit(topicsMax).toList())
                 .withReleased(List.copyOf(released));
     }
 

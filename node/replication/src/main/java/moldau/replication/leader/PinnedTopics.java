@@ -1,7 +1,9 @@
 package moldau.replication.leader;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import moldau.replication.isr.Replicas;
 import moldau.wire.Uuid;
@@ -19,6 +21,7 @@ final class PinnedTopics {
     private final LeaderHost<?> host;
     private final PinRequests requests;
     private final Map<Uuid, Pin> pins = new LinkedHashMap<>();
+    private final Set<Uuid> idempotent = new HashSet<>();
     private long storedVersion;
     private Predicate<Uuid> storedByAnyBroker = _ -> false;
 
@@ -43,8 +46,7 @@ final class PinnedTopics {
 
     void pin(LedPartition partition, WriteKind kind, long nowMs) {
         assert kind != WriteKind.IDEMPOTENT;
-        // Fast failover never replaces the leader of a partition with so few replicas.
-        if (partition.leading().replicas().replicas().length <= Replicas.LEFT_BY_SUSPICION_MIN) return;
+        if (!canFailOverFast(partition)) return;
         Pin pin = pins.get(partition.topicId());
         if (pin == null) {
             pin = new Pin();
@@ -53,6 +55,16 @@ final class PinnedTopics {
         }
         pin.untilMs = nowMs + LeaderTimes.PIN_MS;
         if (kind == WriteKind.UNACKNOWLEDGED) pin.unacknowledgedUntilMs = pin.untilMs;
+    }
+
+    /// The controller moves a topic on suspicion only after it has heard of such a write.
+    void writtenIdempotently(LedPartition partition) {
+        Uuid topicId = partition.topicId();
+        if (canFailOverFast(partition) && idempotent.add(topicId)) requests.writtenIdempotently(topicId);
+    }
+
+    private static boolean canFailOverFast(LedPartition partition) {
+        return partition.leading().replicas().replicas().length > Replicas.LEFT_BY_SUSPICION_MIN;
     }
 
     /// Whether the partition's topic is pinned by any broker, or is about to be.
@@ -86,6 +98,7 @@ final class PinnedTopics {
     }
 
     void deleted(Uuid topicId) {
+        idempotent.remove(topicId);
         if (pins.remove(topicId) != null) requests.unpin(topicId);
     }
 

@@ -2,6 +2,7 @@ package moldau.server.watch;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLongArray;
 import moldau.balance.BalanceClient;
@@ -13,6 +14,7 @@ import moldau.balance.MoveRunner;
 import moldau.balance.MoveThrottles;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
+import moldau.balance.plan.ClusterLayout.Presence;
 import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.PlannedMove;
 import moldau.base.Printable;
@@ -27,6 +29,7 @@ import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.FittedTopics;
 import moldau.status.Warning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,6 +77,9 @@ public final class NodeBalancer implements AutoCloseable {
     private ClusterAdmin clientAdmin;
     private long surveyedMs = nowMs();
     private long failingSinceMs = NEVER;
+    private Set<String> lastGrowing = Set.of();
+    private Set<Integer> lastRunning = Set.of();
+    private boolean isGrowthNew;
     private State loggedState = State.BALANCED;
     private List<String> loggedProblems = List.of();
     private volatile long viewedUntilMs = Long.MIN_VALUE;
@@ -108,6 +114,12 @@ public final class NodeBalancer implements AutoCloseable {
             if (!each.getValue().fenced()) running.add(each.getKey());
         }
         balancer.seeBrokers(running, registered, nowMs());
+        Set<String> growing = FittedTopics.growing(image);
+        balancer.seeGrowing(growing);
+        // Records have one copy until their topic has grown, so that does not wait for the next regular survey.
+        isGrowthNew |= !growing.isEmpty() && (!lastGrowing.containsAll(growing) || !running.equals(lastRunning));
+        lastGrowing = growing;
+        lastRunning = running;
         isInCharge = image.brokerInCharge() == id;
         BalancePolicy policy = BalancePolicy.of(key -> setting(image, key));
         boolean hasChoice = registered.size() > 1 || node.settings().logDirs().size() > 1;
@@ -136,9 +148,11 @@ public final class NodeBalancer implements AutoCloseable {
     }
 
     private long pauseMs(BalancePolicy policy, boolean isViewed, boolean hasLeftovers) {
-        if (balancer.isBusy() && isInCharge) return PAUSE_FACTOR_BUSY * cost.ms();
+        boolean mayGrowOn = isGrowthNew || !lastGrowing.isEmpty() && !balancer.ended().isEmpty();
+        if ((balancer.isBusy() || mayGrowOn) && isInCharge) return PAUSE_FACTOR_BUSY * cost.ms();
         if (isViewed) return Math.max(status == null ? 0 : SURVEY_MS_FOR_CONSOLE, PAUSE_FACTOR_BUSY * cost.ms());
-        long usualMs = policy.mode() == BalancePolicy.Mode.ACT || hasLeftovers ? SURVEY_MS : SURVEY_MS_FOR_ADVICE;
+        long usualMs = policy.mode() == BalancePolicy.Mode.ACT || hasLeftovers || !lastGrowing.isEmpty()
+                ? SURVEY_MS : SURVEY_MS_FOR_ADVICE;
         return Math.max(Math.min(usualMs, policy.delayMs()), Math.min(WAIT_MS_MAX, PAUSE_FACTOR * cost.ms()));
     }
 
@@ -161,6 +175,9 @@ public final class NodeBalancer implements AutoCloseable {
         ClusterLayout layout = await(client.survey());
         MoveOrders orders = balancer.see(layout, policy, isInCharge, nowMs(), System.currentTimeMillis());
         status = balancer.status();
+        // A broker that has just arrived may not have answered this survey yet.
+        isGrowthNew &= layout.brokers().values().stream().filter(each -> each.presence() == Presence.UP).count()
+                < lastRunning.size();
         if (isInCharge) report(orders);
         BalanceClient.Refusals refusals = await(client.deliver(orders));
         refusals.moves().forEach((partition, why) -> balancer.refused(partition, why.getMessage()));

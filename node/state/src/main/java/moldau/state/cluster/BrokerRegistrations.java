@@ -33,8 +33,8 @@ final class BrokerRegistrations {
     }
 
     /// @param nextOffset the end of the metadata log: becomes the broker's epoch
-    Decision<MetadataRecord, BrokerRegistrationResponse> register(
-            BrokerRegistrationRequest request, String clusterId, long nowMs, long nextOffset) {
+    Decision<MetadataRecord, BrokerRegistrationResponse> register(BrokerRegistrationRequest request, String clusterId,
+            CrashedReplicas crashed, long nowMs, long nextOffset) {
         short refused = check(request, clusterId, nowMs);
         if (refused != Errors.NONE) {
             return Decision.answer(BrokerRegistrationResponse.DEFAULT.withErrorCode(refused));
@@ -43,11 +43,16 @@ final class BrokerRegistrations {
         boolean sameLife =
                 existing != null && existing.incarnation().equals(request.incarnationId());
         long epoch = sameLife ? existing.epoch() : nextOffset;
+        if (!sameLife && existing != null && request.previousBrokerEpoch() != existing.epoch()) {
+            crashed.returns(scene, request.brokerId(), epoch, request.logDirs());
+        }
         if (!sameLife) endLife(existing, request);
         records.add(record(request)
                 .withBrokerEpoch(epoch)
                 .withFenced(!sameLife || existing.fenced())
                 .withInControlledShutdown(sameLife && existing.stopping()));
+        ClusterFactor.registered(scene.image(), request.brokerId(), request.defaultReplicas(), records);
+        ClusterMinimum.registered(scene, request.brokerId(), request.minInSync(), existing != null, records);
         return Decision.of(records, BrokerRegistrationResponse.DEFAULT.withBrokerEpoch(epoch));
     }
 
@@ -90,6 +95,8 @@ final class BrokerRegistrations {
                 .withZkMigrationReady(request.zkMigrationReady())
                 .withEndPoints(listeners)
                 .withFeatures(features));
+        boolean isKnown = scene.image().controllers().has(request.controllerId());
+        ClusterMinimum.registered(scene, request.controllerId(), request.minInSync(), isKnown, records);
         return Decision.of(records, ControllerRegistrationResponse.DEFAULT);
     }
 

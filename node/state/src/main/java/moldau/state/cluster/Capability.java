@@ -15,6 +15,8 @@ public enum Capability {
     HANDOVER("moldau.handover", 1),
     /// The broker flushes the internal topics, whatever their settings say.
     INTERNAL_FLUSH("moldau.internal.flush", 1),
+    /// By its file, the broker flushes the topics for which the metadata has no `moldau.durability`.
+    DEFAULT_FLUSH("moldau.default.flush", 1),
     /// The broker watches its peers, asks for [LeaderPins], and may be taken out before its session ends.
     FAST_FAILOVER("moldau.leader.pins", 1);
 

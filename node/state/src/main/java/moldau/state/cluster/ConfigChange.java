@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import moldau.state.Decision;
 import moldau.wire.Errors;
+import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.AlterConfigsRequest;
 import moldau.wire.message.AlterConfigsResponse;
@@ -163,12 +164,12 @@ final class ConfigChange {
                 return invalid("Error due to duplicate config keys");
             }
         }
+        List<String> named = List.copyOf(after.keySet());
         String minIsr = before.get(Scene.MIN_ISR);
         if (resource.equals(ConfigResource.ALL_BROKERS) && scene.image().isElrEnabled()
                 && minIsr != null) {
             after.putIfAbsent(Scene.MIN_ISR, minIsr);
         }
-        List<String> named = List.copyOf(after.keySet());
         if (resource.type() == ConfigResource.TOPIC) TopicStateRules.replaced(before, after);
         if (resource.equals(ConfigResource.ALL_BROKERS)) MirrorRules.carryOver(before, after);
         return settle(resource, before, after, named);
@@ -188,8 +189,12 @@ final class ConfigChange {
         if (problem.isNone()) problem = MirrorRules.check(scene.image(), resource, before, after);
         if (problem.isNone()) problem = vet(resource, after, named);
         if (!problem.isNone()) return problem;
+        if (resource.type() == ConfigResource.TOPIC) refitMinimum(resource, before, after);
         var changed = new TreeMap<String, String>();
         for (String name : named) {
+            if (resource.equals(ConfigResource.ALL_BROKERS) && name.equals(Scene.MIN_ISR)) {
+                ClusterMinimum.requested(scene.image(), after.containsKey(name), records);
+            }
             boolean again = resource.type() == ConfigResource.BROKER && after.containsKey(name);
             if (again || !Objects.equals(before.get(name), after.get(name))) {
                 changed.put(name, after.get(name));
@@ -206,8 +211,17 @@ final class ConfigChange {
         changed.forEach((name, value) -> OwnSettings.backUp(scene.image(), resource, name, value, records));
         if (resource.type() == ConfigResource.TOPIC) raiseEpochs(resource, before, after, named);
         if (resource.equals(ConfigResource.ALL_BROKERS)) ProducerIdRange.leaveLowIds(scene, changed.keySet(), records);
+        if (!Objects.equals(before.get(CarriedSettings.DURABILITY), after.get(CarriedSettings.DURABILITY))) {
+            PastDurability.changed(scene.image(), resource, records);
+        }
         if (changed.containsKey(Scene.MIN_ISR)) new EligibleLeaders(scene, records).minimumChanged(resource);
         return Problem.NONE;
+    }
+
+    /// A topic that loses its minimum gets the one that a new topic would.
+    private void refitMinimum(ConfigResource resource, Map<String, String> before, Map<String, String> after) {
+        if (!before.containsKey(Scene.MIN_ISR) || after.containsKey(Scene.MIN_ISR)) return;
+        new FittedTopics(scene).fitMinimum(scene.image().topic(resource.name()), after);
     }
 
     private void raiseEpochs(

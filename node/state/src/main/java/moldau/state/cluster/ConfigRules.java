@@ -12,8 +12,18 @@ public interface ConfigRules {
     /// `default.replication.factor`.
     short replicationDefault();
 
-    /// `moldau.replication.fits.cluster`.
-    default boolean fitsReplicationToCluster() {
+    /// Whether the node's file has `default.replication.factor`.
+    default boolean isReplicationGiven() {
+        return true;
+    }
+
+    /// Whether the node's file has `min.insync.replicas`.
+    default boolean isMinInSyncGiven() {
+        return true;
+    }
+
+    /// Whether the cluster is one that 1.0.0 has made to grow, so that its earlier topics count as [FittedTopics].
+    default boolean adoptsTopics() {
         return false;
     }
 

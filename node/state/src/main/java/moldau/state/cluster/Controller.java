@@ -96,6 +96,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private final Suspects suspects;
     private final DeletionProgress deletions;
     private final LogComparison comparison;
+    private final CrashedReplicas crashed = new CrashedReplicas();
     private final PlannedChanges planned = new PlannedChanges();
     private final Sorted<String, BrokerImage.FeatureRange> supported;
     /// Offsets of the registrations seen in the log; for others the epoch is close enough.
@@ -107,6 +108,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private boolean failsOverFast;
     /// The controller before this one may not have kept the backup of [OwnSettings].
     private boolean isBackupBehind;
+    private boolean mayFittingBeDue;
     private long firstImageEnd;
     private long appliedEnd;
     private long idleDeadlineMs = NEVER;
@@ -126,7 +128,7 @@ public final class Controller implements Machine<MetadataRecord> {
         this.leases = new Leases(limits.leaseMs(), limits.nodeId());
         this.suspects = new Suspects(leases);
         this.deletions = new DeletionProgress(leases);
-        this.comparison = new LogComparison(leases);
+        this.comparison = new LogComparison(leases, crashed);
         this.supported = Features.supported(limits.unstable());
     }
 
@@ -156,6 +158,7 @@ public final class Controller implements Machine<MetadataRecord> {
         fold.apply(record);
         fold.forgetTouched();
         planned.applied(record);
+        crashed.applied(record);
         if (record instanceof RegisterBrokerRecord it) {
             registeredAt.put(it.brokerId(), offset);
             suspects.registered(it.brokerId(), it.brokerEpoch());
@@ -164,6 +167,7 @@ public final class Controller implements Machine<MetadataRecord> {
             leases.fenced(fold.image().broker(it.brokerId()));
         }
         if (!(record instanceof NoOpRecord)) isBusy = true;
+        mayFittingBeDue |= FittedTopics.isAffectedBy(record);
         if (record instanceof ConfigRecord it && Scene.allowsUnclean(it)) uncleanDeadlineMs = 0;
         if (record instanceof ConfigRecord it && it.resourceName().equals(KeptTopics.RESOURCE.name())) {
             keptDeadlineMs = Math.min(keptDeadlineMs, pausedUntilMs + KEPT_CHECK_MS);
@@ -222,6 +226,7 @@ public final class Controller implements Machine<MetadataRecord> {
         keptDeadlineMs = nextKeptCheckMs(nowMs);
         isActive = true;
         isBackupBehind = !OwnSettings.missingBackups(fold.image()).isEmpty();
+        mayFittingBeDue = !new FittedTopics(scene()).due().isEmpty();
         leases.begin(fold.image(), formerLeader, nowMs);
         suspects.begin(nowMs);
         if (limits.idleMs() > 0) idleDeadlineMs = nowMs + limits.idleMs();
@@ -245,7 +250,7 @@ public final class Controller implements Machine<MetadataRecord> {
     @Override
     public long nextDeadlineMs() {
         if (!isActive) return NEVER;
-        long dueMs = isUnbegun() || fold.inTransaction() || isBackupBehind ? 0 : idleDeadlineMs;
+        long dueMs = isUnbegun() || fold.inTransaction() || isBackupBehind || mayFittingBeDue ? 0 : idleDeadlineMs;
         dueMs = Math.min(dueMs, rebalanceDeadlineMs);
         dueMs = Math.min(dueMs, uncleanDeadlineMs);
         dueMs = Math.min(dueMs, keptDeadlineMs);
@@ -270,6 +275,11 @@ public final class Controller implements Machine<MetadataRecord> {
         }
         List<Integer> lapsed = leases.lapsed(fold.image(), nowMs);
         if (!lapsed.isEmpty()) return Heartbeats.lapse(scene(), leases, lapsed.getFirst());
+        if (mayFittingBeDue) {
+            List<MetadataRecord> fitting = new FittedTopics(scene()).due();
+            if (!fitting.isEmpty()) return fitting;
+            mayFittingBeDue = false;
+        }
         var records = new ArrayList<MetadataRecord>();
         if (nowMs >= uncleanDeadlineMs) {
             uncleanDeadlineMs = Saturating.plus(nowMs, limits.uncleanMs());
@@ -403,7 +413,7 @@ public final class Controller implements Machine<MetadataRecord> {
             BrokerRegistrationRequest request, long nowMs, long nextOffset) {
         assert nextOffset >= appliedEnd : nextOffset + " < " + appliedEnd;
         return Batches.cut(new BrokerRegistrations(scene(), leases)
-                .register(request, limits.clusterId(), nowMs, nextOffset));
+                .register(request, limits.clusterId(), crashed, nowMs, nextOffset));
     }
 
     public Decision<MetadataRecord, BrokerHeartbeatResponse> brokerHeartbeat(
@@ -458,6 +468,7 @@ public final class Controller implements Machine<MetadataRecord> {
     public Decision<MetadataRecord, AssignReplicasToDirsResponse> assignReplicasToDirs(
             AssignReplicasToDirsRequest request) {
         if (!request.keptReports().isEmpty()) return Batches.cut(TopicKeeping.report(scene(), deletions, request));
+        if (!request.startReports().isEmpty()) return DeletedRecords.report(fold.image(), request);
         if (!request.epochReports().isEmpty()) return Batches.cut(LeaderEpochs.report(scene(), request));
         return Batches.cut(new PartitionRequests(scene()).assign(request));
     }

@@ -23,12 +23,13 @@ import moldau.wire.record.MetadataRecord;
 /// It elects only where Apache Kafka would elect too, with one addition: if the last leader has lost its disk or is
 /// unregistered, and `min.insync.replicas` promises a second copy, it elects as soon as all other replicas have
 /// reported. It does the same if all replicas are empty, because waiting could save nothing then.
+///
+/// No time that passes gives up a record, unless the topic allows unclean elections. A replica that may have more than
+/// the others is awaited until it reports, an operator decides, or one of the [CrashedReplicas] proves to have all.
 public final class LogComparison {
-    public static final String WAIT_SETTING = "moldau.election.wait.ms";
-    public static final int WAIT_MS_DEFAULT = 60_000;
-
-    /// A broker that runs and has not reported is still recovering its log, which is worth a longer wait.
-    private static final int RECOVERY_WAIT_TIMES = 10;
+    /// A broker that runs and has not reported is still recovering its log. Where the election can do without that log,
+    /// it waits so long for it.
+    private static final long RECOVERY_WAIT_MS = 60_000;
     /// A topic with unclean elections prefers to be available, so it hardly waits for a broker that is down. It waits a
     /// little, because a broker that has restarted can register only after its old session has ended.
     private static final long UNCLEAN_WAIT_MS_MAX = 5_000;
@@ -37,7 +38,10 @@ public final class LogComparison {
     private static final long PRUNE_MS = 10_000;
     private static final int NO_BROKER = PartitionImage.NO_LEADER;
 
+    private static final long NO_LIMIT = Long.MAX_VALUE;
+
     private final Leases leases;
+    private final CrashedReplicas crashed;
     private final Map<Key, Round> rounds = new HashMap<>();
     /// The time of the latest report or tick.
     private long nowMs;
@@ -71,8 +75,9 @@ public final class LogComparison {
         }
     }
 
-    LogComparison(Leases leases) {
+    LogComparison(Leases leases, CrashedReplicas crashed) {
         this.leases = leases;
+        this.crashed = crashed;
     }
 
     /// Whether the partition has logs to compare, and none on Apache Kafka or on an earlier release.
@@ -109,7 +114,7 @@ public final class LogComparison {
         short refusal = Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE;
         if (candidates.isEmpty()) return new Problem(refusal, Errors.message(refusal));
         Ids silent = candidates.where(each -> !logs.has(each));
-        if (candidates.size() > 1 && !silent.isEmpty() && nowMs - election.round.begunMs < election.waitMs) {
+        if (candidates.size() > 1 && !silent.isEmpty() && nowMs - election.round.begunMs < RECOVERY_WAIT_MS) {
             return new Problem(refusal, "Brokers " + silent + " have not reported their logs yet. Try again.");
         }
         scene.elect(topic, index, silent.equals(candidates) ? candidates.get(0) : logs.best(candidates), records);
@@ -133,6 +138,7 @@ public final class LogComparison {
     private final class Election {
         final Scene scene;
         final TopicImage topic;
+        final int index;
         final String name;
         final PartitionImage partition;
         final Round round;
@@ -140,10 +146,11 @@ public final class LogComparison {
         final Ids electable;
         final int lastLeader;
         final boolean isUnclean;
-        final long waitMs;
+
         Election(Scene scene, TopicImage topic, int index) {
             this.scene = scene;
             this.topic = topic;
+            this.index = index;
             name = topic.name() + "-" + index;
             partition = topic.partition(index);
             round = rounds.merge(new Key(topic.id(), index), new Round(partition.leaderEpoch(), nowMs),
@@ -152,7 +159,6 @@ public final class LogComparison {
             electable = partition.replicas().where(id -> scene.image().isActive(id) && scene.isOnline(partition, id));
             lastLeader = partition.lastKnownElr().size() == 1 ? partition.lastKnownElr().get(0) : NO_BROKER;
             isUnclean = scene.isUncleanElectionEnabled(topic.name());
-            waitMs = scene.brokerConfig(WAIT_SETTING) instanceof String it ? Long.parseLong(it) : WAIT_MS_DEFAULT;
         }
 
         /// Returns the log reports from current broker epochs. A broker that has restarted since its report may have
@@ -182,7 +188,8 @@ public final class LogComparison {
         int choose(Listener listener) {
             ReplicaLogs logs = logs();
             int best = logs.best(candidates(logs));
-            Ids required = required(logs);
+            boolean hasWholeLog = hasWholeLog(logs);
+            Ids required = hasWholeLog ? Ids.NONE : required(logs);
             if (best == NO_BROKER || !required.isEmpty()) {
                 round.blockedMs = nowMs;
                 if (!required.isEmpty() && nowMs - round.begunMs >= QUIET_MS) listener.waits(name, required, -1);
@@ -190,15 +197,23 @@ public final class LogComparison {
             }
             Ids missing = partition.replicas().where(each -> !logs.has(each) || logs.compare(each, best) > 0);
             long waitedMs = nowMs - round.blockedMs;
-            long remainingMs = Arrays.stream(missing.toArray()).mapToLong(this::waitLimitMs).max().orElse(0) - waitedMs;
-            if (remainingMs > 0) {
-                if (waitedMs >= QUIET_MS) listener.waits(name, missing, remainingMs);
+            long limitMs = Arrays.stream(missing.toArray()).mapToLong(each -> waitLimitMs(each, hasWholeLog)).max()
+                    .orElse(0);
+            if (waitedMs < limitMs) {
+                if (waitedMs >= QUIET_MS) listener.waits(name, missing, limitMs == NO_LIMIT ? -1 : limitMs - waitedMs);
                 return NO_BROKER;
             }
+            if (hasWholeLog && !missing.isEmpty()) RareSituation.FLUSHED_LOG_ENDS_THE_WAIT.mark();
             if (lastLeader != NO_BROKER && best != lastLeader) RareSituation.LONGER_LOG_BEATS_LAST_LEADER.mark();
             if (!registered.hasAll(partition.replicas())) RareSituation.ELECTION_WITHOUT_UNREGISTERED_BROKER.mark();
-            listener.elects(name, best, missing, logs.describe(partition.replicas()));
+            listener.elects(name, best, hasWholeLog ? Ids.NONE : missing, logs.describe(partition.replicas()));
             return best;
+        }
+
+        /// Whether a replica that can be elected is known to have every committed record.
+        private boolean hasWholeLog(ReplicaLogs logs) {
+            return !candidates(logs).where(each -> logs.isWhole(each)
+                    && crashed.wasComplete(topic.id(), index, scene.image().broker(each))).isEmpty();
         }
 
         /// The brokers without which an election would be an unclean one that the topic does not allow.
@@ -220,12 +235,12 @@ public final class LogComparison {
             return haveAllReported(logs) && minIsr > (registered.hasAll(gone) ? 1 : gone.size());
         }
 
-        private long waitLimitMs(int id) {
+        private long waitLimitMs(int id, boolean hasWholeLog) {
             BrokerImage broker = scene.image().broker(id);
             if (broker == null) return 0;
-            if (!isUnclean) return electable.has(id) ? RECOVERY_WAIT_TIMES * waitMs : waitMs;
-            boolean runs = scene.isOnline(partition, id) && leases.isAlive(id, broker.epoch(), nowMs);
-            return runs ? waitMs : Math.min(waitMs, UNCLEAN_WAIT_MS_MAX);
+            if (!isUnclean && !hasWholeLog) return NO_LIMIT;
+            if (scene.isOnline(partition, id) && leases.isAlive(id, broker.epoch(), nowMs)) return RECOVERY_WAIT_MS;
+            return hasWholeLog ? 0 : UNCLEAN_WAIT_MS_MAX;
         }
     }
 }

@@ -113,6 +113,7 @@ final class Reassignments {
         Ids adding = target.without(partition.replicas()).with(partition.adding().where(target::has)).sorted();
         change(topic, index, PartitionChange.Wanted.unchanged(partition)
                 .withAssignment(target.with(removing), removing, adding));
+        FittedTopics.resized(scene.image(), topic, size, target.size(), records);
         return Problem.NONE;
     }
 

@@ -22,6 +22,11 @@ record ReplicaLogs(Map<Integer, AssignReplicasToDirsRequest.LogReport> byBroker,
         return byBroker.containsKey(broker);
     }
 
+    /// Whether the broker vouches that it still has all that it has ever confirmed.
+    boolean isWhole(int broker) {
+        return has(broker) && byBroker.get(broker).isWhole() && !byBroker.get(broker).hasGap();
+    }
+
     /// Whether no log has ever had a record.
     boolean areEmpty() {
         return byBroker.keySet().stream().allMatch(each -> endOffset(each) == 0);

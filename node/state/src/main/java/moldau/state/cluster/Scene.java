@@ -6,13 +6,14 @@ import java.util.function.IntPredicate;
 import moldau.base.Random;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.inventory.SafeReplication;
 import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.PartitionChangeRecord;
 
 /// All that one decision looks at: the image, the settings, chance.
 record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
-    static final String MIN_ISR = "min.insync.replicas";
+    static final String MIN_ISR = SafeReplication.MIN_IN_SYNC;
     private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
 
     /// What holds for a topic: its own config, that of this node, that of all brokers, the file.

@@ -26,8 +26,8 @@ import moldau.wire.record.MetadataRecord;
 /// Only the active controller knows this. A suspect keeps its session, which keeps a second process with its id out.
 /// Only one that was found dead may be restarted before that ends. A broker that has restarted is trusted again.
 ///
-/// [PinnedPartitions] are taken only from a leader that is known to be dead. A living one is asked to hand them over,
-/// and a silent one keeps them for its session.
+/// A leader that may be alive loses only the topics whose [TopicWriters] are idempotent, and none of its
+/// [PinnedPartitions]. It keeps the others for as long as its session lasts, as in Apache Kafka.
 final class Suspects {
     private static final long OUT_MS_MIN = 1_000;
     private static final int DOUBLINGS_MAX = 7;
@@ -147,23 +147,21 @@ final class Suspects {
         if (!mayLeadAgain(sender.id())) recover(sender, wasOverdue, scene.image(), nowMs);
         boolean staysFenced = sender.fenced() && isOut(sender.id()) && Spares.everywhere(scene, sender.id());
         var decision = ordinary.apply(staysFenced ? request.withWantFence(true) : request);
-        var pinned = new PinnedPartitions(scene.image(), request);
         var records = new ArrayList<>(LeaderPins.changes(scene.image(), request));
+        TopicWriters.heard(scene.image(), request, records);
         BrokerHeartbeatResponse answer = decision.answer()
                 .withWantsConfirmation(isUnconfirmed || !records.isEmpty())
-                .withHandOver(toHandOver(scene, sender, request, nowMs));
+                .withHandOver(toHandOver(scene, sender, request));
         records.addAll(decision.records());
         // An eviction is computed from the current image, so it cannot follow other records that are not yet applied.
         if (!records.isEmpty()) return Decision.of(records, answer);
         for (var each : reports.confirmedBy(sender)) {
-            var eviction = evict(scene, scene.image().broker(each.brokerId()), pinned, answer, nowMs);
+            var eviction = evict(scene, scene.image().broker(each.brokerId()), answer, nowMs);
             if (eviction != null) return eviction;
         }
-        if (request.released().isEmpty()) return Decision.answer(answer);
-        var eviction = evict(scene, sender, pinned, answer, nowMs);
-        if (eviction != null) return eviction;
-        if (!preferredElections.isAsking()) return Decision.answer(answer);
-        PartitionFilter released = new PinnedPartitions(scene.image()).without(pinned);
+        if (request.released().isEmpty() || !preferredElections.isAsking()) return Decision.answer(answer);
+        PartitionFilter released =
+                new PinnedPartitions(scene.image()).without(new PinnedPartitions(scene.image(), request));
         new Elections(scene, records).preferred(released.and(preferredElections::isDue));
         return Decision.of(records, answer);
     }
@@ -188,17 +186,14 @@ final class Suspects {
         return symptom == Symptom.DEAD && !isConnected.test(broker.id());
     }
 
-    /// Returns the pinned partitions that would get another leader if this one released them.
-    private List<Wanted> toHandOver(Scene scene, BrokerImage leader, BrokerHeartbeatRequest request, long nowMs) {
-        if (request.pinnedTopics().isEmpty()) return List.of();
-        boolean hasFailed = verdict(scene, leader, nowMs) != null;
-        if (!hasFailed && !preferredElections.isAsking()) return List.of();
-        PartitionFilter wanted = !hasFailed ? preferredElections::isDue
-                : (topic, index) -> Spares.in(scene, topic, topic.partition(index), leader.id());
+    /// Returns the pinned partitions that would go back to their preferred leader if this one released them.
+    private List<Wanted> toHandOver(Scene scene, BrokerImage leader, BrokerHeartbeatRequest request) {
+        if (request.pinnedTopics().isEmpty() || !preferredElections.isAsking()) return List.of();
         // Topics that only other brokers have pinned are not requested, because this leader cannot know whether they
         // get writes with `acks=0`.
         LeaderPins own = LeaderPins.of(scene.image(), leader.id());
-        return ledBy(leader).and((topic, _) -> own.has(topic.id())).and(wanted).list(scene.image(), Wanted::new);
+        return ledBy(leader).and((topic, _) -> own.has(topic.id())).and(preferredElections::isDue)
+                .list(scene.image(), Wanted::new);
     }
 
     private static PartitionFilter ledBy(BrokerImage broker) {
@@ -254,24 +249,25 @@ final class Suspects {
         return nowMs - reports.begunMs() < Math.min(report.forMs(), REPORT_OUTLASTS_MS);
     }
 
-    /// A suspect that may be alive keeps its pinned partitions. It also stays in the ISR of a leader without fast
-    /// failover, which goes by its own lag time and would throttle the suspect's return.
-    private PartitionFilter staysIn(ClusterImage image, BrokerImage suspect, Symptom symptom, PinnedPartitions pinned) {
+    /// A suspect that may be alive keeps what a sudden change of leader could harm. It also stays in the ISR of a
+    /// leader without fast failover, which goes by its own lag time and would throttle the suspect's return.
+    private PartitionFilter staysIn(ClusterImage image, BrokerImage suspect, Symptom symptom) {
         if (isDead(suspect, symptom)) return (_, _) -> false;
+        var pinned = new PinnedPartitions(image);
         return (topic, index) -> {
             int leader = topic.partition(index).leader();
-            if (leader == suspect.id()) return pinned.has(topic, index);
+            if (leader == suspect.id()) return pinned.has(topic, index) || !TopicWriters.areIdempotent(image, topic);
             return symptom != Symptom.DEAD && image.broker(leader) instanceof BrokerImage it && !it.hasFastFailover();
         };
     }
 
     /// Returns null if there is no reason to take the broker out, or nothing that it could be taken out of.
     private Decision<MetadataRecord, BrokerHeartbeatResponse> evict(
-            Scene scene, BrokerImage broker, PinnedPartitions pinned, BrokerHeartbeatResponse answer, long nowMs) {
+            Scene scene, BrokerImage broker, BrokerHeartbeatResponse answer, long nowMs) {
         Evidence evidence = verdict(scene, broker, nowMs);
         if (evidence == null) return null;
         List<MetadataRecord> records =
-                Heartbeats.evict(scene, broker, staysIn(scene.image(), broker, evidence.symptom(), pinned));
+                Heartbeats.evict(scene, broker, staysIn(scene.image(), broker, evidence.symptom()));
         if (records.isEmpty()) return null;
         // The sender may know of a second suspect, which has to wait until these records are applied.
         BrokerHeartbeatResponse again = answer.withWantsConfirmation(true);

@@ -130,7 +130,7 @@ final class TopicCreation {
                 topic.name(), replicas.size(), (short) replicas.getFirst().size(), chosen, configs));
         if (problem.isNone()) problem = vetting.vet(new Vetting.OfPartitions(replicas.size()));
         return problem.isNone()
-                ? created(topic.name(), configs, replicas) : refused(topic.name(), problem.code(), problem.message());
+                ? created(topic, configs, replicas) : refused(topic.name(), problem.code(), problem.message());
     }
 
     private Problem checkName(String name) {
@@ -168,8 +168,9 @@ final class TopicCreation {
     }
 
     private Assignments.Assigned placed(CreateTopicsRequest.Topic topic) {
-        int replication = topic.replicationFactor() == -1
-                ? scene.rules().replicationDefault() : topic.replicationFactor();
+        int replication = isFitted(topic) ? FittedTopics.replicas(scene.image())
+                : topic.replicationFactor() == -1 ? ClusterFactor.chosen(scene).orElseThrow()
+                : topic.replicationFactor();
         int count = topic.numPartitions() == -1
                 ? scene.rules().partitionsDefault() : topic.numPartitions();
         if (replication <= 0) {
@@ -182,15 +183,13 @@ final class TopicCreation {
             return refused(Errors.INVALID_PARTITIONS,
                     "Number of partitions was set to an invalid non-positive value.");
         }
-        return Assignments.place(scene, count, fitted(topic, replication));
+        return Assignments.place(scene, count, replication);
     }
 
-    /// A number of replicas that settings gave, no higher than that of the brokers if the cluster is one that grows.
-    /// Those that are away count: a restart must not leave a topic with fewer copies for good.
-    private int fitted(CreateTopicsRequest.Topic topic, int replication) {
-        boolean isOfSettings = topic.replicationFactor() == -1 || MADE_BY_BROKERS.contains(topic.name());
-        if (!isOfSettings || !scene.rules().fitsReplicationToCluster()) return replication;
-        return Math.clamp(scene.image().brokers().size(), 1, replication);
+    /// Whether nobody has chosen the topic's replication factor.
+    private boolean isFitted(CreateTopicsRequest.Topic topic) {
+        return topic.assignments().isEmpty()
+                && (topic.isFitted() || topic.replicationFactor() == -1 && ClusterFactor.chosen(scene).isEmpty());
     }
 
     private Assignments.Assigned asked(CreateTopicsRequest.Topic topic) {
@@ -233,12 +232,15 @@ final class TopicCreation {
     }
 
     private CreateTopicsResponse.Topic created(
-            String name, Map<String, String> configs, List<Ids> replicas) {
+            CreateTopicsRequest.Topic topic, Map<String, String> configs, List<Ids> replicas) {
+        String name = topic.name();
         Uuid id = newId();
+        new FittedTopics(scene).fitMinimum(name, replicas.getFirst().size(), configs);
         addTopic(id, name, configs, records);
         for (int i = 0; i < replicas.size(); i++) {
             records.add(Assignments.record(scene, id, i, replicas.get(i)));
         }
+        if (isFitted(topic)) FittedTopics.created(id, replicas.getFirst().size(), records);
         var result = CreateTopicsResponse.Topic.DEFAULT
                 .withName(name)
                 .withTopicId(id)

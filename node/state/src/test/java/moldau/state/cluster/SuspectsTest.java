@@ -15,8 +15,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 import moldau.wire.message.BrokerHeartbeatRequest.Released;
 import moldau.wire.message.BrokerHeartbeatResponse;
@@ -24,6 +26,7 @@ import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 import moldau.wire.message.BrokerRegistrationRequest;
 import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.record.ConfigRecord;
+import moldau.wire.record.MetadataRecord;
 import org.junit.jupiter.api.Test;
 
 class SuspectsTest {
@@ -95,6 +98,14 @@ class SuspectsTest {
         assertEquals(Set.of(1), fenced());
     }
 
+    /// Creates a topic of which the controller has heard that it takes idempotent writes.
+    private void createIdempotent(String name, int[]... replicas) {
+        Uuid id = stage.create(Stage.topic(name, replicas)).topicId();
+        var records = new ArrayList<MetadataRecord>();
+        TopicWriters.heard(stage.image(), BrokerHeartbeatRequest.DEFAULT.withIdempotentTopics(List.of(id)), records);
+        stage.ask(_ -> Decision.of(records, ""));
+    }
+
     private void assertIsDuplicate(BrokerRegistrationRequest request) {
         assertEquals(Errors.DUPLICATE_BROKER_REGISTRATION, stage.register(request).errorCode());
     }
@@ -139,9 +150,9 @@ class SuspectsTest {
     @Test
     void aSuspectStaysWherePartitionsCannotSpareIt() {
         three();
-        stage.create(Stage.topic("one", new int[] {1}));
-        stage.create(Stage.topic("two", new int[] {1, 2}));
-        stage.create(Stage.topic("strict", new int[] {1, 2, 3}));
+        createIdempotent("one", new int[] {1});
+        createIdempotent("two", new int[] {1, 2});
+        createIdempotent("strict", new int[] {1, 2, 3});
         stage.ask(it -> it.incrementalAlterConfigs(Requests.set(ConfigResource.topic("strict"), Scene.MIN_ISR, "3")));
 
         observes(1, 1, STALLED);
@@ -263,7 +274,7 @@ class SuspectsTest {
         start(null, 1, 2, 3);
         stage.start(4);
         stage.start(5);
-        stage.create(Stage.topic("t", new int[] {1, 4, 5}));
+        createIdempotent("t", new int[] {1, 4, 5});
         pass(2_500);
 
         observes(1, 1, Symptom.SLOW_LEADER);
@@ -277,7 +288,7 @@ class SuspectsTest {
     void aSlowLeaderHandsOverWhenTheOthersHaveBeenHeard() {
         start(null, 1, 2, 3);
         stage.start(4);
-        stage.create(Stage.topic("t", new int[] {1, 4, 2}));
+        createIdempotent("t", new int[] {1, 4, 2});
         pass(2_500);
         observes(1, 1, Symptom.SLOW_LEADER);
         assertEquals(1, stage.partition("t", 0).leader());
@@ -291,7 +302,7 @@ class SuspectsTest {
     @Test
     void returningBrokersExcuseASlowLeaderOnlyUntilItLagsAsAFollowerToo() {
         start(null, 1, 2, 3);
-        stage.create(Stage.topic("t", new int[] {2, 3, 1}, new int[] {1, 2, 3}));
+        createIdempotent("t", new int[] {2, 3, 1}, new int[] {1, 2, 3});
         stage.pass(2_000);
         heard.keySet().forEach(this::beat);
         observes(1, 1, Symptom.SLOW_LEADER);
@@ -379,7 +390,7 @@ class SuspectsTest {
     @Test
     void aSilentLeaderKeepsItsPinnedPartitionsForItsSessionAndLeavesTheOthers() {
         three();
-        stage.create(Stage.topic("other", new int[] {1, 2, 3}));
+        createIdempotent("other", new int[] {1, 2, 3});
         pins(1, 1, false);
         heard.remove(1);
 
@@ -409,16 +420,40 @@ class SuspectsTest {
     }
 
     @Test
-    void aLivingLeaderIsAskedToHandOverAndAReleaseThatItHasTakenBackDoesNotCount() {
+    void aLivingLeaderKeepsItsPinnedPartitionsHoweverSlowItIs() {
         three();
-        assertEquals(List.of(), pins(1, 2, false).handOver());
+        pins(1, 2, false);
         observes(1, 1, STALLED);
-        assertEquals(List.of(new Wanted(topicId(), 0)), pins(1, 2, false).handOver());
 
-        pins(1, 1, true);
+        assertEquals(List.of(), pins(1, 2, true).handOver());
         assertEquals(1, stage.partition("t", 0).leader());
-        pins(1, 2, true);
+    }
+
+    @Test
+    void aTopicThatHasTakenNoWriteStaysWithASilentLeader() {
+        three();
+        stage.create(Stage.topic("unwritten", new int[] {1, 2, 3}));
+        heard.remove(1);
+
+        observes(2, 1, SILENT);
+        observes(3, 1, SILENT);
+
         assertEquals(2, stage.partition("t", 0).leader());
+        assertEquals(1, stage.partition("unwritten", 0).leader());
+    }
+
+    @Test
+    void aTopicThatWasOncePinnedStaysWithASilentLeaderWhateverItTakesLater() {
+        three();
+        pins(1, 1, false);
+        stage.heartbeat(stage.beat(1).withPinsVersion(2).withIdempotentTopics(List.of(topicId())));
+        assertEquals(LeaderPins.NONE, LeaderPins.of(stage.image(), 1));
+        heard.remove(1);
+
+        observes(2, 1, SILENT);
+        observes(3, 1, SILENT);
+
+        assertEquals(1, stage.partition("t", 0).leader());
     }
 
     @Test
@@ -432,6 +467,8 @@ class SuspectsTest {
 
         pass(30_000);
         assertEquals(List.of(new Wanted(topicId(), 0)), pins(2, 1, false).handOver());
+        pins(2, 0, true);
+        assertEquals(2, stage.partition("t", 0).leader(), "a release that was taken back has counted");
         pins(2, 1, true);
         assertEquals(1, stage.partition("t", 0).leader());
     }
@@ -514,7 +551,7 @@ class SuspectsTest {
     void aSilentFollowerStaysWithALeaderThatKeepsKafkasTimeouts() {
         three();
         stage.start(4);
-        stage.create(Stage.topic("theirs", new int[] {4, 1, 2}));
+        createIdempotent("theirs", new int[] {4, 1, 2});
 
         observes(2, 1, SILENT);
         observes(3, 1, SILENT);
@@ -536,7 +573,7 @@ class SuspectsTest {
 
     private void three() {
         start(null, 1, 2, 3);
-        stage.create(Stage.topic("t", new int[] {1, 2, 3}));
+        createIdempotent("t", new int[] {1, 2, 3});
     }
 
     private void start(String rack, int... brokers) {

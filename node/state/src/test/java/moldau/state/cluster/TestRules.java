@@ -9,6 +9,9 @@ import moldau.wire.Errors;
 final class TestRules implements ConfigRules {
     int partitionsDefault = 1;
     short replicationDefault = 1;
+    boolean isReplicationGiven = true;
+    boolean isMinInSyncGiven = true;
+    boolean adoptsTopics;
     boolean topicDeletion = true;
     String minIsr = "1";
     String uncleanElection = "false";
@@ -21,6 +24,21 @@ final class TestRules implements ConfigRules {
     @Override
     public short replicationDefault() {
         return replicationDefault;
+    }
+
+    @Override
+    public boolean isReplicationGiven() {
+        return isReplicationGiven;
+    }
+
+    @Override
+    public boolean isMinInSyncGiven() {
+        return isMinInSyncGiven;
+    }
+
+    @Override
+    public boolean adoptsTopics() {
+        return adoptsTopics;
     }
 
     @Override

@@ -16,7 +16,6 @@ import moldau.balance.BalanceStatus;
 import moldau.balance.CommandedMoves;
 import moldau.balance.MoveRunner;
 import moldau.balance.MoveThrottles;
-import moldau.balance.ReplicationDefaults;
 import moldau.balance.ThrottleSettings;
 import moldau.balance.plan.BalancePlan;
 import moldau.balance.plan.ClusterLayout;
@@ -145,18 +144,12 @@ final class MoveApi {
             throw new Refusal(409, "an earlier plan is still being carried out; wait for it, or cancel it");
         }
         shown = null;
-        begin(call, moves, plan, raisesInSync(given, plan));
+        begin(call, moves, plan);
         if (what.equals("balance")) moves.forgetDrained();
         if (what.equals("drain") && plan.loads().stream().anyMatch(each -> each.broker() == given.count("broker"))) {
             moves.listAsDrained(given.count("broker"));
         }
         done(call);
-    }
-
-    private boolean raisesInSync(JsonBody given, BalancePlan plan) {
-        return given.text("what").equals("balance") && given.fields().containsKey("replicas")
-                && ReplicationDefaults.of(cluster.admin())
-                        .isInSyncRaisedWith(Math.min(given.count("replicas"), plan.loads().size()));
     }
 
     private static Map<String, Object> wish(JsonBody given) {
@@ -202,7 +195,6 @@ final class MoveApi {
                 "leaderless", plan.blockedBy(Obstacle.NO_LEADER).size(),
                 "moving", plan.blockedBy(Obstacle.REASSIGNING).size(), "obstacles", plan.obstaclesInWords(),
                 "fewerRacks", plan.fewerRacks().size()));
-        if (raisesInSync(given, plan)) answer.put("minInSync", ReplicationDefaults.IN_SYNC);
         answer.put("changes", plan.moves().stream().limit(SHOWN_MAX).map(BalanceApi::describe).toList());
         answer.put("loads", plan.loads().stream().map(each -> Map.of("broker", each.broker(),
                 "replicas", each.now().replicas(), "replicasThen", each.then().replicas(),
@@ -216,7 +208,7 @@ final class MoveApi {
 
     /// Starts the first moves while the caller waits, so that a refusal reaches the page. The others follow on a thread
     /// that ends with the plan, or when its user logs out.
-    private void begin(Call call, CommandedMoves moves, BalancePlan plan, boolean raisesInSync) {
+    private void begin(Call call, CommandedMoves moves, BalancePlan plan) {
         moves.begin(plan);
         var refusals = new TreeMap<TopicPartition, AdminReplicas.Outcome>();
         moves.refused().forEach((name, why) -> refusals.put(name, new AdminReplicas.Outcome(why.code(), why.words())));
@@ -229,9 +221,6 @@ final class MoveApi {
                 while (!moves.isOver()) moves.advance();
                 moves.ended().stream().filter(each -> each.end() == MoveRunner.End.FAILED).findFirst().ifPresent(each ->
                         LOG.warn("The console could not move {}: {}", each.move().partition(), each.why()));
-                if (raisesInSync && !ReplicationDefaults.raiseInSyncAfterMoves(cluster.admin())) {
-                    LOG.warn("The console left min.insync.replicas at 1, because some partitions lack replicas");
-                }
             } catch (RuntimeException | Error e) {
                 if (Refusal.of(e) == null) context.bugs().accept("the console's moves", e);
                 LOG.warn("The console stopped a plan before {} of its moves had started: {}", moves.work().waiting(),

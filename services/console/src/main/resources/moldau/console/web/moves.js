@@ -63,17 +63,14 @@ async function planned(wish, shell) {
           ),
         ]
       : h('p.faint', {}, 'Nothing would move.'),
-    plan.minInSync && h('p', {}, `When all partitions have their replicas, min.insync.replicas becomes ${plan.minInSync}.`),
     plan.obstacles.map((each) => h('p.warn', {}, `${each}.`)),
     note(plan.fewerRacks, 'will be in fewer racks.'),
     note(plan.stays, 'will keep a replica on this broker.'),
     loses && h('div.loss', {}, h('p', {}, 'The replication factor decreases, and the removed replicas are deleted.')),
   ];
   const run = () =>
-    post('/api/moves', { ...wish, seen: plan.seen }).then(
-      () => (plan.inAll ? `Reassigning ${counted(plan.inAll, 'partition')}` : 'Raising min.insync.replicas'),
-    );
-  return { shows, shell, risky: loses || plan.fewerRacks > 0, run: (plan.inAll > 0 || plan.minInSync) && run };
+    post('/api/moves', { ...wish, seen: plan.seen }).then(() => `Reassigning ${counted(plan.inAll, 'partition')}`);
+  return { shows, shell, risky: loses || plan.fewerRacks > 0, run: plan.inAll > 0 && run };
 }
 
 export function balance(nodes, done) {

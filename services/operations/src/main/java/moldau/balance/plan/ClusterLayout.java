@@ -204,6 +204,13 @@ public record ClusterLayout(
         return serving.isEmpty() ? able : serving;
     }
 
+    /// Whether a partition has fewer replicas than `min.insync.replicas`, and a leader that runs Apache Kafka. Such a
+    /// leader counts a new replica at once, and refuses writes with `acks=all` until that is in sync.
+    public boolean refusesWritesWhileMoving(Partition partition) {
+        return partition.replicas().size() < topic(partition.name().topic()).minInSync()
+                && brokers.get(partition.leader()) instanceof Broker leader && leader.isApache();
+    }
+
     /// The partitions that have a replica on a broker.
     public List<Partition> heldBy(int broker) {
         return partitions.stream().filter(each -> each.replicas().contains(broker)).toList();

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import moldau.client.TopicPartition;
+import moldau.wire.inventory.SafeReplication;
 
 /// Makes one plan. The caller names the goals in their order of importance, and no goal undoes an earlier one:
 ///
@@ -30,12 +31,11 @@ public final class Planner {
         this.isCommand = isCommand;
         this.before = draft.brokers.stream().map(DraftBroker::share).toList();
         for (DraftPartition each : draft.partitions) {
-            each.mayMove &= isCommand || each.brokers.length >= each.topic.minInSync();
+            each.mayMove &= isCommand || !layout.refusesWritesWhileMoving(each.source);
         }
     }
 
-    /// A planner for something that an operator has asked for. It also moves partitions that have fewer replicas than
-    /// `min.insync.replicas`, although they refuse writes with `acks=all` until their new replica is in sync.
+    /// A planner for something that an operator has asked for. It also moves partitions that refuse writes meanwhile.
     ///
     /// @param traffic the bytes per second that are written to a partition
     public static Planner forCommand(
@@ -90,7 +90,15 @@ public final class Planner {
 
     /// Raises the replication factor of partitions that have fewer replicas, as far as there are brokers.
     public Planner raiseTo(int replicas) {
-        new ReplicaRepair(draft).raiseTo(replicas);
+        new ReplicaRepair(draft).raiseTo(replicas, _ -> true);
+        return this;
+    }
+
+    /// Gives these topics the replicas that they would get as new ones, unless an operator has pinned them.
+    public Planner grow(Set<String> topics) {
+        if (topics.isEmpty()) return this;
+        new ReplicaRepair(draft).raiseTo(SafeReplication.REPLICAS,
+                each -> topics.contains(each.source.name().topic()) && !each.topic.isPinned());
         return this;
     }
 

@@ -3,6 +3,7 @@ package moldau.balance.plan;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /// The two goals that protect records: enough replicas, and as many racks as possible.
 final class ReplicaRepair {
@@ -51,11 +52,11 @@ final class ReplicaRepair {
         }
     }
 
-    /// Adds replicas to the partitions that have fewer than `count`, as far as there are brokers.
-    void raiseTo(int count) {
+    /// Adds replicas to those of the chosen partitions that have fewer than `count`, as far as there are brokers.
+    void raiseTo(int count, Predicate<DraftPartition> isChosen) {
         int wanted = Math.min(count, takers.size());
         for (DraftPartition each : draft.partitions) {
-            if (each.brokers.length >= wanted || !isOpen(each)) continue;
+            if (each.brokers.length >= wanted || !isChosen.test(each) || !isOpen(each)) continue;
             List<Integer> before = each.brokerIds();
             while (each.brokers.length < wanted) {
                 DraftBroker target = target(each, -1, draft.policy.diskLimit());

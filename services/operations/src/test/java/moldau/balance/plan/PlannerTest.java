@@ -393,6 +393,9 @@ class PlannerTest {
     void theBalancerDoesNotMoveWhatWouldRefuseWritesMeanwhile() {
         Layouts cluster = Layouts.ofBrokers(2).topic("t", false, false, 2).disks(1, disk("/data", 90))
                 .add("t", 4, GB, 1);
+        assertFalse(cluster.balancer().relieveDisks().even().plan().moves().isEmpty());
+
+        cluster.apache(1);
 
         assertEquals(List.of(), cluster.balancer().relieveDisks().even().plan().moves());
         assertFalse(cluster.command().balance().plan().moves().isEmpty());

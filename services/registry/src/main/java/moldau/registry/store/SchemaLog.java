@@ -41,7 +41,6 @@ final class SchemaLog {
     private static final int ANSWER_MS = 5_000;
     /// A request quota throttles for at most a second at a time, and remembers eleven seconds by default.
     private static final int THROTTLED_FETCHES_MAX = 12;
-    private static final int REPLICAS = 3;
     private static final String POLICY = "cleanup.policy";
 
     /// The topic's id and current leader.
@@ -76,11 +75,10 @@ final class SchemaLog {
     /// Creates the topic with fsync, because an assigned schema id must survive a power failure even on a single node.
     void create() {
         checkNoneIsDeleted();
-        int replicas = Math.min(REPLICAS, admin.get().nodes().registeredBrokers().brokers().size());
-        var configs = Map.of(POLICY, "compact", "min.insync.replicas", Integer.toString(replicas / 2 + 1),
-                "unclean.leader.election.enable", "false", DURABILITY, "fsync");
+        int brokers = admin.get().nodes().registeredBrokers().brokers().size();
+        var configs = Map.of(POLICY, "compact", "unclean.leader.election.enable", "false", DURABILITY, "fsync");
         try {
-            admin.get().topics().create(new TopicSpec(TOPIC, 1, (short) replicas, configs), false);
+            admin.get().topics().create(TopicSpec.ofState(TOPIC, brokers, configs), false);
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_ALREADY_EXISTS) throw e;
         }

@@ -70,7 +70,6 @@ final class BrokerTunings {
                 never("log.retention.ms", OF_TOPICS),
                 never("log.retention.bytes", OF_TOPICS),
                 to("moldau.observer.enable", true, false),
-                never("moldau.election.wait.ms", "a short wait gives up what only a missing replica has"),
                 never("moldau.repair.wait.ms", "a short wait gives up what only a missing replica has"),
                 never("unclean.leader.election.enable", "whoever sets it gives up what was acknowledged"),
                 to("max.decompressed.message.bytes", 2_147_483_639, 1 << 16),

@@ -14,6 +14,7 @@ import moldau.replication.raft.VoterSet;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.Uuid;
+import moldau.wire.inventory.SafeReplication;
 
 /// The machines of a run, numbered from 1 as their nodes are.
 final class Cluster {
@@ -28,6 +29,8 @@ final class Cluster {
             "log.cleaner.backoff.ms", "500",
             "log.segment.delete.delay.ms", "2000",
             "log.flush.start.offset.checkpoint.interval.ms", "1000");
+    /// The replication factors stay, because no balancer runs here that would let a topic grow.
+    private static final List<String> MINIMUMS = List.of("min.insync.replicas", "transaction.state.log.min.isr");
     private static final int OTHER_CLIENT_PORT = 9192;
     private static final int CONTROLLER_PORT = 9093;
     private static final int MOVES_ONE_IN = 4;
@@ -139,14 +142,26 @@ final class Cluster {
             settings.put("transaction.state.log.replication.factor", "" + storage.replicas());
             settings.put("transaction.state.log.min.isr", "" + storage.inSyncMin());
         }
+        // Topics that Apache Kafka has made get no default minimum, so such a cluster keeps its lines.
+        if (!plan.hasPast() && hasDefaultMinimum(storage) && new Chance(seed, "defaults", 0).below(2) == 0) {
+            settings.keySet().removeAll(MINIMUMS);
+        }
         if (shape.hasFocus()) FocusProfile.settings(seed, profile, settings);
         else if (shape.isEverything()) EverythingProfile.settings(seed, storage, settings);
         if (shape.isUndeleting()) {
             settings.put("moldau.topic.undelete.hours", "1");
             settings.put("moldau.topic.undelete.min.free.percent", "0");
+        } else {
+            // Only the ledgers of that shape follow a topic beyond its deletion.
+            settings.putIfAbsent("moldau.topic.undelete.hours", "0");
         }
         profile.tempo(seed).into(settings, seed);
         return settings;
+    }
+
+    /// Whether the nodes' defaults give a topic the minimum that the profile asks for.
+    private static boolean hasDefaultMinimum(Profile.Storage storage) {
+        return storage.inSyncMin() == (storage.replicas() >= SafeReplication.REPLICAS ? SafeReplication.IN_SYNC : 1);
     }
 
     /// Who votes at first, where that is not among the settings (KIP-853).

@@ -2,6 +2,8 @@ package moldau.trials.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Disk;
+import moldau.base.Path;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimDisk;
 
@@ -64,7 +66,13 @@ final class DiskHarm {
                 boolean hasBlocks = stage.profile().shape().isEverything() && fault.other() % 4 > 0;
                 if (hasBlocks) disk.ills().blockBytes(BLOCK_BYTES).sizeBytes(used / 2);
                 else disk.ills().blockBytes(1).sizeBytes(used + fault.other() % BLOCK_BYTES);
-                aftermath.lasting(fault, machine, () -> disk.ills().emptied());
+                aftermath.lasting(fault, machine, () -> {
+                    disk.ills().emptied();
+                    // A node that had no room to replay this disk's journal has asked for a restart.
+                    if (machine.image() == null || disk.isLocked()) return;
+                    machine.end();
+                    machine.revive();
+                });
             }
             case FAIL_READ, FAIL_WRITE, UNPLUG -> {
                 if (!budget.mayEnd(machine)) return false;
@@ -161,6 +169,14 @@ final class DiskHarm {
         stage.reached().saw("an old disk came back");
         machine.cutPower();
         for (SimDisk each : old) machine.host().replace(each);
+        // The manual asks for this file, because nothing else tells a recent snapshot from the disk after a crash.
+        machine.look(() -> {
+            for (SimDisk each : old) {
+                each.open(new Path("moldau-untold-loss"), Disk.Mode.CREATE).close();
+                each.syncDirectory(Path.ROOT);
+            }
+            return null;
+        });
         machine.revive();
     }
 

@@ -37,6 +37,7 @@ final class Platter {
     private SimDisk disk;
     /// Null until a search needs it.
     private JournaledBytes journaled;
+    private boolean isJournalFirst;
     private final Map<Path, Place> last = new HashMap<>();
     private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
 
@@ -55,6 +56,11 @@ final class Platter {
 
     /// CRC and epoch of the batch that holds `offset`; [#NOTHING], [#BEFORE] or [#GAP].
     long batch(long offset) {
+        isJournalFirst = false;
+        long found = machine.look(() -> find(offset));
+        if (found != NOTHING || !settled) return found;
+        // A power failure may have torn a header, over which the replay writes. Reading the journal first is slower.
+        isJournalFirst = true;
         return machine.look(() -> find(offset));
     }
 
@@ -126,10 +132,13 @@ final class Platter {
 
     /// Whether a batch begins at `at`, all of which is there.
     private boolean head(Path segment, Disk.File file, int at) {
+        if (isJournalFirst && isJournaled(segment, at)) return true;
         head.clear();
         int read = settled ? disk.readPlatter(segment, at, head) : file.read(at, head);
-        if (read == HEAD_BYTES && hasLength()) return true;
-        if (!settled) return false;
+        return read == HEAD_BYTES && hasLength() || settled && isJournaled(segment, at);
+    }
+
+    private boolean isJournaled(Path segment, int at) {
         if (journaled == null) journaled = JournaledBytes.of(disk, segment);
         return journaled.read(at, head.clear()) && hasLength();
     }

@@ -43,7 +43,9 @@ final class RecordDeletion {
         PartitionImage now = image == null ? null : image.partition(log.topic(), log.partition());
         // If the topic is gone, the answer may be about the next one of its name.
         if (now == null) return;
-        stage.starts().answered(log, start, host -> cluster.brokers().stream().anyMatch(
+        // Moldau's controllers keep the start for the replicas that were down.
+        boolean isKept = stage.profile().shape().focus() != Focus.MIGRATING;
+        stage.starts().answered(log, start, host -> isKept || cluster.brokers().stream().anyMatch(
                 each -> each.host() == host && before.isr().has(each.id()) && now.isr().has(each.id())));
     }
 }

@@ -16,9 +16,9 @@ import moldau.wire.Uuid;
 /// Where logs start (I67). The start of a replica rises only as far as a request or retention allows. It does not
 /// fall while the replica leads, and no later leader starts before what DeleteRecords has answered.
 ///
-/// There are two exceptions, as with Apache Kafka. DeleteRecords does not wait for a replica that is out of sync, which
-/// may still be elected if it is the last. And a restart may forget the start of a log that is not tiered, or for
-/// which a full disk had no room. Such a replica may lead with the start that it has, until it has heard the new one.
+/// Beside Apache Kafka, a replica that was out of sync may still be elected without knowing of a deletion. And a
+/// restart may forget a start that was not answered yet, or whose file is lost. Such a replica may lead with the start
+/// that it has, until it has heard the new one.
 final class StartLedger {
     private final Verdict verdict;
     private final Reached reached;
@@ -68,14 +68,14 @@ final class StartLedger {
 
     /// DeleteRecords has answered that the log starts at `start`.
     ///
-    /// @param wasInSync whether a host was in sync all the time that the request was under way
-    void answered(LogId log, long start, Predicate<SimHost> wasInSync) {
+    /// @param isBound whether the deletion holds for a host's replica
+    void answered(LogId log, long start, Predicate<SimHost> isBound) {
         History history = logs.get(log);
         if (history == null || start <= history.answered) return;
         history.answered = start;
         history.answeredEpoch = history.newestEpoch;
         history.replicas.forEach((host, replica) -> {
-            boolean isLeftOut = !replica.partition.isGone() && !wasInSync.test(host);
+            boolean isLeftOut = !replica.partition.isGone() && !isBound.test(host);
             if (isLeftOut || replica.lacks > 0) replica.lacks = Math.max(replica.lacks, start);
         });
     }

@@ -61,7 +61,8 @@ final class ThrottledReplica implements FocusScenario {
         admin.create(CreateTopicsRequest.Topic.DEFAULT.withName(TOPIC).withNumPartitions(-1)
                 .withReplicationFactor((short) -1)
                 .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, brokers.subList(0, 2))))
-                .withConfigs(List.of(new CreateTopicsRequest.Config(side + ".replication.throttled.replicas", "*"))),
+                .withConfigs(List.of(new CreateTopicsRequest.Config(side + ".replication.throttled.replicas", "*"),
+                        new CreateTopicsRequest.Config("min.insync.replicas", "" + stage.inSyncLeast(TOPIC)))),
                 () -> writer.start(() -> {
                     for (int i = 0; i < RECORDS; i++) writer.send(0, null, RECORD_BYTES, List.of());
                     return false;

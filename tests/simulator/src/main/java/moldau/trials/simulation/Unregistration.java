@@ -10,7 +10,7 @@ import moldau.wire.message.UnregisterBrokerRequest;
 final class Unregistration {
     private static final long SECOND = 1_000_000_000L;
     private static final long LOOK_NANOS = SECOND / 2;
-    /// After healing. It is far more than the others need to start, and less than `moldau.election.wait.ms`.
+    /// After healing. It is far more than the others need to start.
     private static final long ELECTED_WITHIN_NANOS = 30 * SECOND;
     /// After healing. A fault can be drawn to last a minute, which would leave no time for the elections.
     private static final long UNREGISTERED_WITHIN_NANOS = 5 * SECOND;

@@ -75,7 +75,7 @@ final class WildSettings {
     /// without promises get these values too.
     private boolean givesUpPromises(String key, String value) {
         return switch (key) {
-            case "moldau.election.wait.ms", "moldau.repair.wait.ms" -> true;
+            case "moldau.repair.wait.ms" -> true;
             case "unclean.leader.election.enable" -> value.equals("true");
             case "moldau.durability" -> !value.equals("fsync");
             case IN_SYNC_MIN -> Long.parseLong(value) < cluster.inSyncMin();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
+import moldau.base.sim.Chance;
 import moldau.wire.message.ElectLeadersRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,22 +36,81 @@ class ComparedElectionTest extends ReplicasFixture {
     }
 
     @Test
-    void aReplicaThatIsDownIsAwaitedForABoundedTime() {
-        settings.put("moldau.election.wait.ms", "30000");
-        create("min.insync.replicas=2");
+    void aReplicaThatIsDownIsAwaitedForGoodIfTheOthersMayLackRecords() {
+        create("min.insync.replicas=2", "moldau.durability=replicated");
         stop(3);
         List<String> all = write(0, 10);
         kill(1, 2);
         start(1, 2);
-        universe.run(25 * SECOND);
+        universe.run(900 * SECOND);
         assertFalse(partition().hasLeader());
-        universe.run(10 * SECOND);
+        start(3);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aReplicaThatWasInSyncAndHasFlushedEndsTheWait() {
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        stop(3);
+        List<String> all = write(0, 10);
+        kill(1, 2);
+        start(1, 2);
+        universe.run(2 * SECOND);
+        assertEquals(all, read(partition().leader()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aMachineThatNeverReturnsFromACrashOfAllIsNotAwaited(int dead) {
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        List<String> all = write(0, 10);
+        kill(1, 2, 3);
+        start(dead % 3 + 1, (dead + 1) % 3 + 1);
+        universe.run(15 * SECOND);
         assertEquals(all, read(partition().leader()));
     }
 
     @Test
+    void aTopicThatIsFlushedOnlySinceTheCrashEndsNoWait() {
+        create("min.insync.replicas=2", "moldau.durability=replicated");
+        stop(3);
+        write(0, 10);
+        kill(1, 2);
+        alter("moldau.durability", "fsync");
+        start(1, 2);
+        universe.run(900 * SECOND);
+        assertFalse(partition().hasLeader());
+    }
+
+    @Test
+    void aLogThatAProcessHasMadeAnewBeforeItCouldRegisterEndsNoWait() {
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        stop(3);
+        write(0, 10);
+        kill(1, 2, CONTROLLER);
+        HandDeletion.DIRECTORY.apply(disk(2), LOG, new Chance(1, "deletion", 0));
+        launch(2);
+        universe.run(10 * SECOND);
+        kill(2);
+        start(CONTROLLER, 2, 3);
+        universe.run(900 * SECOND);
+        assertFalse(partition().hasLeader());
+    }
+
+    @Test
+    void aReplicaWithANewDiskEndsNoWait() {
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        stop(3);
+        write(0, 10);
+        kill(1, 2);
+        replaceDisk(2);
+        start(2, 3);
+        universe.run(900 * SECOND);
+        assertFalse(partition().hasLeader());
+    }
+
+    @Test
     void aReplicaThatIsKnownToBeCompleteIsAwaitedUntilAnOperatorElectsTheBestOther() {
-        settings.put("moldau.election.wait.ms", "1000");
         create();
         stop(2);
         List<String> all = write(0, 10);

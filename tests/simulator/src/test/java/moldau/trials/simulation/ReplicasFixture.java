@@ -69,7 +69,7 @@ abstract class ReplicasFixture {
 
     final Universe universe = new Universe(1, Weather.CALM);
     final Map<String, String> settings = new TreeMap<>(Map.of("log.dirs", DATA.path(),
-            "moldau.durability", "replicated",
+            "moldau.durability", "replicated", "min.insync.replicas", "1",
             "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "9@node9:9093",
             "transaction.partition.verification.enable", "false", "log.cleaner.backoff.ms", "1000",
             "log.initial.task.delay.ms", "1000", "log.retention.check.interval.ms", "1000"));
@@ -120,6 +120,11 @@ abstract class ReplicasFixture {
     }
 
     void start(int... ids) {
+        launch(ids);
+        for (int id : ids) await(nodes.get(id).ready()::isDone);
+    }
+
+    void launch(int... ids) {
         for (int id : ids) {
             var all = new TreeMap<>(settings);
             all.putAll(Map.of("node.id", "" + id, "process.roles", id == CONTROLLER ? "controller" : "broker",
@@ -130,7 +135,6 @@ abstract class ReplicasFixture {
                     .run(new Directories(world, List.of(DATA), DATA));
             nodes.put(id, Node.launch(world, ((NodeSettings.Read.Good) NodeSettings.read(all)).node(), ""));
         }
-        for (int id : ids) await(nodes.get(id).ready()::isDone);
     }
 
     /// Shuts the nodes down cleanly, one after the other.

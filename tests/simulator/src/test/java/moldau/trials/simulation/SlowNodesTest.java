@@ -277,14 +277,14 @@ class SlowNodesTest {
     }
 
     @Test
-    void aSlowLeaderWithAPinHandsOver() {
+    void aSlowLeaderWithAPinStays() {
         start();
         pin();
 
         leader.host().lagDisks(SECOND);
         longestWaitMs(0, 8);
 
-        assertNotEquals(leader.id(), partition(0).leader());
+        assertEquals(leader.id(), partition(0).leader());
     }
 
     @Test

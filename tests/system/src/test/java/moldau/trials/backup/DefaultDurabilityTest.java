@@ -22,7 +22,7 @@ class DefaultDurabilityTest {
     Path home;
 
     @Test
-    void leavingTheDefaultIsReported() throws IOException {
+    void aRestoredTopicStaysFlushedWhereTheDefaultWasLeft() throws IOException {
         Path backups = home.resolve("backups");
         try (var site = new Site(home.resolve("default"), Map.of())) {
             site.run("topic", "create", "orders");
@@ -32,16 +32,13 @@ class DefaultDurabilityTest {
             assertTrue(site.run("topic", "describe", "orders").contains("durability: fsync\n"));
             assertTrue(site.run("cluster", "extensions").contains(FLUSHING));
             assertFalse(site.say("restore", backups, "--topics", "orders", "--as", "again").toString()
-                    .contains("less safe"));
+                    .contains("gets the settings"));
         }
         try (var site = new Site(home.resolve("replicated"), REPLICATED)) {
             Site.Said restore = site.say("restore", backups);
 
             assertEquals(0, restore.exit(), restore::toString);
-            assertTrue(restore.toString().contains(
-                    "Topic orders is less safe here. Its old brokers gave it moldau.durability=fsync."),
-                    restore::toString);
-            assertFalse(site.run("cluster", "extensions").contains("Flush to disk"));
+            assertTrue(site.run("topic", "describe", "orders").contains("durability: fsync\n"), restore::toString);
         }
     }
 

@@ -18,6 +18,7 @@ import moldau.state.Reply;
 import moldau.state.Runtime;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ClusterNotes;
 import moldau.state.cluster.Controller;
 import moldau.state.cluster.ControllerLimits;
 import moldau.state.cluster.Features;
@@ -27,6 +28,7 @@ import moldau.state.cluster.TopicImage;
 import moldau.wire.message.Api;
 import moldau.wire.record.BrokerRegistrationChangeRecord;
 import moldau.wire.record.ClearElrRecord;
+import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.NoOpRecord;
 import moldau.wire.record.PartitionChangeRecord;
@@ -113,9 +115,16 @@ final class TwoControllers implements AutoCloseable {
             public void refused(Refusal why) {
                 throw new AssertionError(why);
             }
-        }, _ -> decide.apply(controller));
+        }, _ -> withoutNotes(decide.apply(controller)));
         controller.checkInvariants();
         return answers.getFirst();
+    }
+
+    /// Apache Kafka writes no [ClusterNotes], and the offsets of the two logs must agree.
+    private static <A> Decision<MetadataRecord, A> withoutNotes(Decision<MetadataRecord, A> decision) {
+        List<MetadataRecord> others = decision.records().stream().filter(each -> !(each instanceof ConfigRecord it
+                && it.resourceName().equals(ClusterNotes.RESOURCE.name()))).toList();
+        return others.size() == decision.records().size() ? decision : Decision.of(others, decision.answer());
     }
 
     <T extends ApiMessage> Object theirs(

@@ -69,9 +69,9 @@ class DeclaredExtensionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             Planted 10007 | out.beginTag(10_007);
             Planted 0x4d51 | final int THIRD = 0x4d51; out.beginTag(tag);
-            -9 | ConfigResource.broker(-9);
-            -9 | final int ID = -9; ConfigResource.broker(ID);
-            -9 | new ConfigResource(ConfigResource.BROKER, "-9");
+            -99 | ConfigResource.broker(-99);
+            -99 | final int ID = -99; ConfigResource.broker(ID);
+            -99 | new ConfigResource(ConfigResource.BROKER, "-99");
             moldau-mood- | final String PREFIX = "moldau-mood-";
             mood | final String NAME = "mood"; directory.child(NAME);
             .log.mood | name(base) + ".log.mood"

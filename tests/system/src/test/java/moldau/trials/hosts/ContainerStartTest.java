@@ -82,11 +82,11 @@ class ContainerStartTest {
     }
 
     @Test
-    void withoutAVolumeTheDataIsWhereApachesImageHasIt() {
+    void withoutAVolumeOfTheUsersTheDataIsInTheImagesOwn() {
         mountAnonymousVolume();
 
-        assertNull(settings(OF_APACHE).get("log.dirs"));
-        assertEquals("/tmp/kraft-combined-logs", settings("").get("log.dirs"));
+        assertEquals(CONFLUENTS, settings(OF_APACHE).get("log.dirs"));
+        assertEquals(CONFLUENTS, settings("").get("log.dirs"));
     }
 
     @Test
@@ -115,7 +115,7 @@ class ContainerStartTest {
 
         assertEquals(BITNAMIS, settings.get("log.dirs"));
         assertEquals("mine", settings.get("CLUSTER_ID"));
-        assertEquals("1", settings.get("offsets.topic.replication.factor"));
+        assertNull(settings.get("offsets.topic.replication.factor"));
         assertNull(settings.get("advertised.listeners"));
         assertNull(settings.get("controller.quorum.voters"));
     }
@@ -174,7 +174,7 @@ class ContainerStartTest {
         mount("plugins", "/var/lib/kafka/plugins", "777");
         container.run(dir, "mount -o remount,bind,ro root/var/lib/kafka/plugins");
 
-        assertEquals("/tmp/kraft-combined-logs", settings("").get("log.dirs"));
+        assertEquals(CONFLUENTS, settings("").get("log.dirs"));
     }
 
     @Test
@@ -182,7 +182,7 @@ class ContainerStartTest {
         mount("jars", "/var/lib/kafka/plugins", "777");
         container.run(dir, "touch jars/mine.jar");
 
-        assertTrue(start(OF_APACHE).contains("/tmp/kafka-logs, which is in no volume of yours"));
+        assertTrue(start(OF_APACHE).contains(CONFLUENTS + ", which is in no volume of yours"));
     }
 
     @Test

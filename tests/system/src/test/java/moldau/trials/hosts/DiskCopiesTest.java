@@ -148,7 +148,8 @@ class DiskCopiesTest {
         assertEquals(leader, leader("kafka1"));
     }
 
-    /// The voters remember their leader across a restart, and need its vote to elect another.
+    /// The voters remember their leader across a restart, and need its vote to elect another. It gets in when they have
+    /// given it up, because until then it cannot be told from a copy.
     @Test
     @Tag("slow")
     void theFormerLeaderIsNoCopyInAColdStart() {
@@ -157,10 +158,10 @@ class DiskCopiesTest {
         nodes.forEach(HostNode::kill);
         nodes.forEach(each -> each.host().write("node.log", ""));
 
-        nodes.get(leader % 3).launch().await("The console is at");
+        HostNode other = nodes.get(leader % 3).launch().await("The console is at");
         HostNode former = nodes.get(leader - 1).launch().await(STARTED);
 
-        assertFalse(former.log().contains("This node waits"), former::log);
+        assertTrue((former.log() + other.log()).contains("is the active controller"), former::log);
     }
 
     @Test

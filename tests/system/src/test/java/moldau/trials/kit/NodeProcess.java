@@ -12,17 +12,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import moldau.base.LogDir;
 import moldau.base.os.OsWorld;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
+import moldau.server.NodeStorage;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 import moldau.trials.past.ClusterPast;
 import moldau.wire.ScramMechanism;
+import moldau.wire.Uuid;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.UserScramCredentialRecord;
 
@@ -46,7 +50,7 @@ public final class NodeProcess implements AutoCloseable {
     private final List<String> jvmOptions = new ArrayList<>();
     private final Map<String, String> environment = new TreeMap<>();
     private final List<String> wrapper = new ArrayList<>();
-    private boolean formatsItself;
+    private boolean isAlone;
     private int controllerPort;
     private String classPath;
     private Process process;
@@ -59,7 +63,7 @@ public final class NodeProcess implements AutoCloseable {
         this.settings = new TreeMap<>(settings);
     }
 
-    /// Returns a node of ours that is a whole cluster, on free ports. It formats its own directory.
+    /// Returns a node of ours that is a whole cluster, on free ports. Each has a cluster id of its own.
     public static NodeProcess in(Path home) {
         int[] ports = {FreePort.next(), FreePort.next()};
         NodeProcess node = both(Make.MOLDAU, 1, ports, home, Format.Quorum.None.ELSEWHERE, Map.of(
@@ -73,7 +77,7 @@ public final class NodeProcess implements AutoCloseable {
                 "share.coordinator.state.topic.min.isr", "1",
                 // The records of tests are decades old, and retention must not take them while a slow machine works.
                 "log.initial.task.delay.ms", "3600000"));
-        node.formatsItself = true;
+        node.isAlone = true;
         return node;
     }
 
@@ -222,7 +226,8 @@ public final class NodeProcess implements AutoCloseable {
         try {
             Path file = properties(more);
             if (installation != null) formatByScript(file);
-            else if (!formatsItself) format();
+            else if (!isAlone) format();
+            else if (make == Make.MOLDAU) formatAlone(more);
             var command = new ArrayList<>(wrapper);
             command.addAll(command(file));
             var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log().toFile());
@@ -287,6 +292,20 @@ public final class NodeProcess implements AutoCloseable {
                     quorum, records, false))
                     .run(directories);
         }
+    }
+
+    /// Leaves bad settings for the node to report.
+    private void formatAlone(String... more) {
+        var all = new TreeMap<>(settings);
+        for (String each : more) all.put(each.split("=", 2)[0], each.substring(each.indexOf('=') + 1));
+        if (!(NodeSettings.read(all) instanceof NodeSettings.Read.Good(NodeSettings read))) return;
+        if (Stream.concat(read.logDirs().stream(), Stream.of(read.metadataLogDir()))
+                .anyMatch(each -> !Files.notExists(Path.of(each, "meta.properties")))) return;
+        var storage = new NodeStorage(read);
+        UUID id = UUID.randomUUID();
+        storage.format(new Uuid(id.getMostSignificantBits() >>> 1, id.getLeastSignificantBits()).toString(),
+                read.voters().isEmpty() ? storage.standalone() : Format.Quorum.None.FIXED,
+                Bootstrap.atFormat(Features.METADATA_LATEST), false);
     }
 
     private void formatByScript(Path file) {

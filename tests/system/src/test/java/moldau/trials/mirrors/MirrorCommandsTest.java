@@ -168,7 +168,7 @@ class MirrorCommandsTest {
             admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(2))).all().get();
         }
         target.awaitStatus("orders-0 copying 2 5");
-        target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
+        target.moldau("mirror", "promote", "old", "--still", "0s", "--leave-source-open").orFail();
         String acls = target.moldau("acl", "ls").orFail();
         assertTrue(acls.contains("orders") && !acls.contains("other"), acls);
         assertTrue(target.moldau("quota", "ls").orFail().contains("10 MB/s"));

@@ -136,10 +136,12 @@ class MirrorComparisonTest {
         target.awaitStatus("not copied: quotas, unless --copy names them");
         target.awaitStatus("orders-0 copying 0 3 3");
         List<String> release = List.of("make topic _schemas writable", "make topic orders writable", "end mirror old");
+        List<String> promotion =
+                Stream.concat(Stream.of("refuse the source's producers of orders"), release.stream()).toList();
         await(() -> "all topics", () -> target.moldau("mirror", "verify", "old").exit() == 0);
         await(() -> "all that was listed", () -> {
             MirrorSide.Printed printed = target.moldau("mirror", "promote", "old", "--dry-run");
-            return printed.exit() == 0 && changes(printed.text()).equals(release);
+            return printed.exit() == 0 && changes(printed.text()).equals(promotion);
         });
         assertEquals(List.of("User:shop billing", "User:shop orders"), aclsHere());
         assertFalse(target.moldau("quota", "ls").orFail().contains("other"));

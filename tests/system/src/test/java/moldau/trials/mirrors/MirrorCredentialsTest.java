@@ -77,7 +77,7 @@ class MirrorCredentialsTest {
         Files.copy(outside, file, StandardCopyOption.REPLACE_EXISTING);
 
         target.awaitStatus("orders-0 copying 0 5 5 0");
-        target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
+        target.moldau("mirror", "promote", "old", "--still", "0s", "--leave-source-open").orFail();
         String metadata =
                 Files.readString(home.resolve("target/__cluster_metadata-0/00000000000000000000.log"), ISO_8859_1);
         assertTrue(metadata.contains("client.credentials.file") && !metadata.contains(PASSWORD));

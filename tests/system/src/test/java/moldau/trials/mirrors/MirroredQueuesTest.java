@@ -73,7 +73,7 @@ class MirroredQueuesTest {
     void aFailbackForgetsTheAcknowledgementsOfTheRecordsThatItTruncates() throws Exception {
         east.moldau("mirror", "create", "dr", "--from", west.address()).orFail();
         east.awaitStatus("jobs-0 copying 0 1 1");
-        east.moldau("mirror", "promote", "dr", "--still", "0s").orFail();
+        east.moldau("mirror", "promote", "dr", "--still", "0s", "--leave-source-open").orFail();
         west.write("jobs", 1, "never copied");
         finishOnlyTheSecondRecord();
         east.write("jobs", 1, "since");

@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import moldau.balance.ReplicationDefaults;
 import moldau.client.Event;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.console.StandaloneConsole;
 import moldau.console.StandaloneConsole.Mode;
 import moldau.console.api.Apis;
@@ -89,19 +89,19 @@ class StandaloneConsoleTest {
     }
 
     @Test
-    void balancingAGrownClusterRaisesMinInSyncAsTheCommandDoes(@TempDir Path home) throws Exception {
-        try (var first = TestNode.alone(home, Map.of("moldau.replication.fits.cluster", "true"));
+    void aTopicThatGetsItsThirdReplicaGetsAMinimumOfTwo(@TempDir Path home) throws Exception {
+        try (var first = TestNode.alone(home, Map.of("default.replication.factor", "1"));
                 var clients = new CallerClients(first.bootstrap()); var console = console(clients, Mode.READ_WRITE)) {
             var page = new ConsoleCaller(console.link());
             page.post(200, "/api/topics", "{'name':'early','partitions':1}");
             try (var _ = first.anotherBroker(2, home.resolve("2")); var _ = first.anotherBroker(3, home.resolve("3"))) {
                 page.await("/api/summary", "\"brokers\":3");
                 String plan = page.post(200, "/api/moves", "{'what':'balance','replicas':3,'dry':true}");
-                assertTrue(plan.contains("\"minInSync\":2"), plan);
 
                 page.post(200, "/api/moves", "{'what':'balance','replicas':3," + seen(plan) + "}");
 
-                ConsoleOfTwo.await(2, () -> ReplicationDefaults.of(clients.admin()).inSync());
+                ConsoleOfTwo.await("2", () -> clients.admin().configs()
+                        .of(AdminConfigs.TOPIC, "early", List.of("min.insync.replicas")).getFirst().value());
             }
         }
     }

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -18,11 +19,15 @@ import moldau.cli.terminal.Terminal;
 record CommandOutput(int exit, String out, String err) {
 
     static CommandOutput of(String brokers, String... words) {
+        return of(Stream.concat(Stream.of(words), Stream.of("-b", brokers)).toList());
+    }
+
+    static CommandOutput of(List<String> words) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         var terminal = new Terminal(InputStream.nullInputStream(), new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8), Map.of(), false, false, false);
-        int exit = Main.run(terminal, Stream.concat(Stream.of(words), Stream.of("-b", brokers)).toList());
+        int exit = Main.run(terminal, words);
         return new CommandOutput(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -43,7 +43,8 @@ class StrayLogsTest {
     @Test
     void aStrayLogStaysUntilItsPartitionIsWholeAndForGoodIfOnlyItHasTheRecords() throws Exception {
         int port = FreePort.next();
-        try (var _ = TestNode.controller(100, port, dir.resolve("controller"), Map.of());
+        try (var _ = TestNode.controller(100, port, dir.resolve("controller"),
+                        Map.of("moldau.topic.undelete.hours", "0"));
                 var first = broker(1, port); var second = broker(2, port); var third = broker(3, port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()));
                 var own = ClusterAdmin.open(Map.of("bootstrap.servers", first.bootstrap()))) {

@@ -238,7 +238,7 @@ class BadDayTest {
 
         assertTrue(!said.succeeded() && said.err().contains("has ended without a comparison"), said::toString);
         assertFalse(said.out().contains("where the logs end"), said::toString);
-        for (int i = 0; i < 2; i++) at.must(east, "mirror", "promote", "audit", "--still", "0s");
+        for (int i = 0; i < 2; i++) at.must(east, "mirror", "promote", "audit", "--still", "0s", "--leave-source-open");
     }
 
     @Test

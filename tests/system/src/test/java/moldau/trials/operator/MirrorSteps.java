@@ -90,7 +90,7 @@ final class MirrorSteps {
             assertEquals(List.of(), at.differences(), "verify has passed the mirror of a limited user");
         }
         Said said = at.run(to, List.of("mirror", "promote", mirror.name, "--still", "500ms", "--timeout", "6s",
-                "--source-config", loginFile("limited")));
+                "--source-config", loginFile("limited"), "--leave-source-open"));
         at.saw(said.succeeded() ? "a limited user promoted" : "a limited user could not promote");
         if (isPromoted(mirror)) {
             assertTrue(mirror.isComplete(), "an incomplete mirror was promoted");
@@ -159,7 +159,7 @@ final class MirrorSteps {
                 List.of("mirror", "promote", mirror.name, "--still", "500ms", "--timeout", isFlawless ? "60s" : "6s"));
         if (accepts) words.add("--accept-left-out");
         boolean fences = isFlawless && !at.tools.isEmpty();
-        if (fences) words.add("--fence-source");
+        words.add(fences ? "--fence-source" : "--leave-source-open");
         dryRun(mirror.to, words);
         Said said = at.underLoad((site, topic) -> site == mirror.to || !mirror.selected.contains(topic), 1,
                 () -> at.run(mirror.to, words));

@@ -11,12 +11,12 @@ import moldau.trials.kit.HaltWatch;
 import moldau.trials.kit.JavaCommand;
 
 /// A folder in which people type `moldau`, as they would on a machine of their own.
-final class Machine implements AutoCloseable {
+public final class Machine implements AutoCloseable {
     private final Path home;
     private final List<Process> started = new ArrayList<>();
     private int outputs;
 
-    Machine(Path home) {
+    public Machine(Path home) {
         try {
             this.home = Files.createDirectories(home);
         } catch (IOException e) {
@@ -25,12 +25,12 @@ final class Machine implements AutoCloseable {
     }
 
     /// What a command said, and how it ended.
-    record Said(int exit, String text) {}
+    public record Said(int exit, String text) {}
 
     /// A command that goes on, and the file of what it says.
-    record Running(Process process, Path out) {
+    public record Running(Process process, Path out) {
         /// Waits until it has said something.
-        String until(String expected) throws Exception {
+        public String until(String expected) throws Exception {
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             while (true) {
                 String text = Files.readString(out);
@@ -47,12 +47,12 @@ final class Machine implements AutoCloseable {
         }
     }
 
-    Path file(String name) {
+    public Path file(String name) {
         return home.resolve(name);
     }
 
     /// @param input what is typed while it runs
-    Running start(String input, String... words) throws IOException {
+    public Running start(String input, String... words) throws IOException {
         boolean isNode = words.length == 0 || words[0].startsWith("-") || List.of(words).contains("start");
         List<String> command = isNode ? JavaCommand.server(List.of(), words) : JavaCommand.tool(words);
         Path out = home.resolve("said" + outputs++);
@@ -67,7 +67,7 @@ final class Machine implements AutoCloseable {
         return new Running(process, out);
     }
 
-    Said run(String input, String... words) throws Exception {
+    public Said run(String input, String... words) throws Exception {
         Running command = start(input, words);
         if (!command.process.waitFor(60, TimeUnit.SECONDS)) {
             throw new AssertionError(String.join(" ", words) + ": " + Files.readString(command.out));
@@ -76,7 +76,7 @@ final class Machine implements AutoCloseable {
     }
 
     /// @return what it said
-    String ok(String... words) throws Exception {
+    public String ok(String... words) throws Exception {
         Said said = run("", words);
         if (said.exit != 0) throw new AssertionError(String.join(" ", words) + ": " + said.text);
         return said.text;

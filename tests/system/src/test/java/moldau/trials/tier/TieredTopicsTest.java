@@ -60,6 +60,7 @@ class TieredTopicsTest {
         var settings = TierClients.settings(Map.of("rsm.config.storage.root", store.toString(),
                 "transaction.state.log.num.partitions", "1", "share.coordinator.state.topic.num.partitions", "1",
                 "moldau.remote.cache.bytes", "" + (1 << 20)));
+        settings.put("moldau.topic.undelete.hours", "0");
         settings.putAll(more);
         return TestNode.alone(dir.resolve(name), settings);
     }

@@ -22,6 +22,7 @@ final class RelayedCluster implements AutoCloseable {
     private static final String SETTINGS = """
             controller.listener.names=CONTROLLER
             inter.broker.listener.name=NEAR
+            default.replication.factor=1
             listener.security.protocol.map=NEAR:PLAINTEXT,FAR:PLAINTEXT,CONTROLLER:PLAINTEXT
             authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
             super.users=User:ANONYMOUS

@@ -84,10 +84,9 @@ final class Moving {
         warnOfRefusedWrites(plan);
     }
 
-    /// While a partition has an additional replica, it needs one more in sync, up to `min.insync.replicas`.
     private void warnOfRefusedWrites(BalancePlan plan) {
         List<PlannedMove> refusing = plan.moves().stream().filter(each -> !each.adding().isEmpty()
-                && each.from().size() < moves.layout().topic(each.partition().topic()).minInSync()).toList();
+                && moves.layout().refusesWritesWhileMoving(moves.layout().partition(each.partition()))).toList();
         if (refusing.isEmpty()) return;
         terminal.err().println("warning " + refusing.size() + " partitions, such as " + refusing.getFirst().partition()
                 + ", have fewer replicas than min.insync.replicas, and refuse writes with acks=all while they move");

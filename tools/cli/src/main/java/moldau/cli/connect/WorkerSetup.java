@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import moldau.base.fault.Malformed;
@@ -18,6 +19,9 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 
 /// Finds the cluster of a worker as every command does, and completes the worker's settings for it.
 final class WorkerSetup {
@@ -73,15 +77,28 @@ final class WorkerSetup {
         return settings.distributed(name + "-connect", () -> connectsByItself ? -1 : countBrokers(isPatient));
     }
 
-    /// Brokers that are down count too, because the topics keep their replication factor for good.
+    /// Brokers that are down count too, because a topic keeps a replication factor that it has asked for.
+    ///
+    /// @return -1 if the default of a small cluster uses all its brokers, so that the topics grow with it
     private int countBrokers(boolean isPatient) {
         Map<String, String> shared = connection.entrySet().stream()
                 .filter(each -> WorkerSettings.isOfConnection(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return Session.run(settings.get(BROKERS), shared, cluster -> {
             if (isPatient) cluster.patient(terminal.err(), -1);
-            return Math.max(1, cluster.admin().nodes().registeredBrokers().brokers().size());
+            int brokers = Math.max(1, cluster.admin().nodes().registeredBrokers().brokers().size());
+            return brokers == 1 || brokers == 2 && hasDefaultOfTwo(cluster.admin()) ? -1 : brokers;
         });
+    }
+
+    private static boolean hasDefaultOfTwo(ClusterAdmin admin) {
+        try {
+            String broker = Integer.toString(admin.nodes().describe().brokers().getFirst().brokerId());
+            return admin.configs().of(AdminConfigs.BROKER, broker, List.of("default.replication.factor")).stream()
+                    .anyMatch(each -> "2".equals(each.value()));
+        } catch (Refused _) {
+            return false;
+        }
     }
 
     WorkerSettings standalone() {

@@ -13,6 +13,7 @@ import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.wire.Errors;
+import moldau.wire.inventory.SafeReplication;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.MetadataResponse.Partition;
 import moldau.wire.message.MetadataResponse.Topic;
@@ -106,12 +107,7 @@ final class ReplicationCheck {
     }
 
     private boolean exceedsCluster(String key) {
-        return !isFitted() && number(broker, key) > registered;
-    }
-
-    /// Whether the brokers lower replication factors by themselves while the cluster is small.
-    private boolean isFitted() {
-        return Boolean.parseBoolean(broker.get("moldau.replication.fits.cluster"));
+        return number(broker, key) > registered;
     }
 
     private static int number(Map<String, String> settings, String key) {
@@ -142,7 +138,7 @@ final class ReplicationCheck {
         }
         List<String> behind = names(topics, (_, each) -> isUnderReplicated(each));
         if (behind.isEmpty()) {
-            if (tooFewReplicas(step, topics) instanceof CheckResult found) return found;
+            if (unsuitableMinimum(step, topics) instanceof CheckResult found) return found;
             int count = topics.stream().mapToInt(each -> each.partitions().size()).sum();
             return CheckResult.ok(step, count == 0 ? "This client sees no topics." : "All replicas of "
                     + Amounts.many(count, "partition") + " are in sync, and this client reaches the leaders.");
@@ -166,18 +162,31 @@ final class ReplicationCheck {
 
     /// Current brokers accept writes once all replicas are in sync, however high the minimum is. Older ones do not.
     ///
-    /// @return null if every topic has at least `min.insync.replicas` replicas
-    private CheckResult tooFewReplicas(String step, List<Topic> topics) {
-        if (topics.isEmpty() || isFitted()) return null;
+    /// @return null if each topic's minimum suits its replicas
+    private CheckResult unsuitableMinimum(String step, List<Topic> topics) {
+        if (topics.isEmpty()) return null;
         var configs = requests.configs(at, AdminConfigs.TOPIC,
                 topics.stream().filter(each -> !each.partitions().isEmpty())
                 .sorted(Comparator.comparingInt(each -> each.partitions().getFirst().replicaNodes().size()))
                 .map(Topic::name).limit(TOPICS_DESCRIBED_MAX).toList(), List.of(MIN_ISR));
         List<String> few = names(topics, (topic, each) ->
                 each.replicaNodes().size() < number(configs.getOrDefault(topic, Map.of()), MIN_ISR));
-        return few.isEmpty() ? null : CheckResult.warning(step, "There are fewer replicas than " + MIN_ISR + " for "
+        if (few.isEmpty()) return acknowledgedAlone(step, topics, configs);
+        return CheckResult.warning(step, "There are fewer replicas than " + MIN_ISR + " for "
                 + Amounts.some(few, NAMES_SHOWN) + ". Older brokers reject all writes with acks=all.",
                 "Raise the replication factor of these topics, or lower their " + MIN_ISR + ".");
+    }
+
+    private static CheckResult acknowledgedAlone(
+            String step, List<Topic> topics, Map<String, Map<String, String>> configs) {
+        List<String> alone = topics.stream()
+                .filter(each -> configs.get(each.name()) instanceof Map<String, String> known
+                        && "1".equals(known.get(MIN_ISR))
+                        && each.partitions().getFirst().replicaNodes().size() >= SafeReplication.REPLICAS)
+                .map(Topic::name).toList();
+        return alone.isEmpty() ? null : CheckResult.warning(step, "A single replica may acknowledge writes, because "
+                + MIN_ISR + " is 1 for " + Amounts.some(alone, NAMES_SHOWN) + ".",
+                "Set " + MIN_ISR + "=2 for these topics, so that the loss of one disk loses no record.");
     }
 
     private static boolean isUnderReplicated(Partition partition) {

@@ -91,8 +91,8 @@ public final class LocalCluster {
         }
         String cluster = NewNode.randomId();
         for (int id = 1; id <= count; id++) {
-            new NewNode(folder.resolve(PREFIX + id), id, true, HOST, ports.get(id - 1), controllers, count,
-                    count < NewNode.REPLICAS).foundWith(cluster, new VoterSet(voters));
+            new NewNode(folder.resolve(PREFIX + id), id, true, HOST, ports.get(id - 1), controllers)
+                    .foundWith(cluster, new VoterSet(voters));
         }
     }
 

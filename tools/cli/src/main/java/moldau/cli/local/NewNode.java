@@ -12,11 +12,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import moldau.balance.ReplicationDefaults;
 import moldau.base.fault.DiskFault;
 import moldau.base.os.DurableFile;
 import moldau.broker.config.BalanceSettings;
-import moldau.broker.config.BrokerSettings;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
 import moldau.cli.terminal.Exit;
@@ -35,21 +33,11 @@ import moldau.wire.record.UserScramCredentialRecord;
 /// @param host where it listens, and what others are told
 /// @param port of clients; controllers are at the next one
 /// @param controllers `host:port` of those to ask for the quorum
-/// @param brokers how many the cluster has with it
-/// @param grows whether the cluster gives topics more replicas as it gets more brokers, or keeps the number of today
-public record NewNode(
-        Path folder, int id, boolean votes, String host, int port, List<String> controllers, int brokers,
-        boolean grows) {
-    /// Of a topic, where there are brokers enough: one may fail, and two still have every record.
-    public static final int REPLICAS = ReplicationDefaults.REPLICAS;
-    public static final int IN_SYNC = ReplicationDefaults.IN_SYNC;
+public record NewNode(Path folder, int id, boolean votes, String host, int port, List<String> controllers) {
     /// Beside the settings: of which cluster the node is, should its data be lost.
     public static final String CLUSTER_ID = "cluster-id";
     /// Beside the settings until the node has become a voter, which it asks for once: who leaves stays out.
     public static final String JOINS_QUORUM = "joins-quorum";
-
-    /// For how long nodes that our commands create keep deleted topics.
-    public static final String UNDELETE_HOURS = "24";
 
     private static final int PORT_MAX = 65_000;
     /// Short timeouts, for a cluster to try things with. Elsewhere they would turn every pause and every busy disk
@@ -104,9 +92,6 @@ public record NewNode(
     }
 
     private SortedMap<String, String> settings(Map<String, String> more) {
-        String replicas = Integer.toString(grows ? REPLICAS : Math.min(REPLICAS, brokers));
-        // A partition never needs more in sync than it has replicas.
-        String inSync = Integer.toString(grows ? IN_SYNC : Math.min(IN_SYNC, brokers));
         String clients = "PLAINTEXT://" + shown() + ":" + port;
         var settings = new TreeMap<String, String>();
         settings.put("node.id", Integer.toString(id));
@@ -119,17 +104,7 @@ public record NewNode(
         settings.put("broker.heartbeat.interval.ms", "250");
         settings.put("log.dirs", folder.resolve("data").toAbsolutePath().toString());
         settings.put("auto.create.topics.enable", "false");
-        settings.put(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), UNDELETE_HOURS);
         settings.put("group.initial.rebalance.delay.ms", "0");
-        settings.put("default.replication.factor", replicas);
-        // But while it gets its second, it would take no records; so this is raised once they all have it.
-        settings.put("min.insync.replicas", Integer.toString(Math.min(IN_SYNC, brokers)));
-        if (grows) settings.put(BrokerSettings.MOLDAU_REPLICATION_FITS_CLUSTER.key(), "true");
-        settings.put("offsets.topic.replication.factor", replicas);
-        settings.put("transaction.state.log.replication.factor", replicas);
-        settings.put("transaction.state.log.min.isr", inSync);
-        settings.put("share.coordinator.state.topic.replication.factor", replicas);
-        settings.put("share.coordinator.state.topic.min.isr", inSync);
         settings.putAll(more);
         return settings;
     }

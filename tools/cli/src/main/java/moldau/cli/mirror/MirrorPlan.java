@@ -22,6 +22,7 @@ import moldau.registry.rest.SchemaImport;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.SafeReplication;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.Api;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -117,9 +118,8 @@ final class MirrorPlan {
     private void compareSafety() {
         var topics = ClusterTopics.describe(source, List.copyOf(copied));
         source.configs().withDurability(topics).forEach((topic, described) -> {
-            for (String each : CarriedSettings.weakened(CarriedSettings.values(described), local.inEffect(topic))) {
-                found.notes.notCopiedOf(each, topic);
-            }
+            CarriedSettings.weakened(CarriedSettings.values(described), local.inEffect(topic))
+                    .forEach((key, value) -> found.notes.notCopiedOf(key + '=' + value, topic));
         });
     }
 
@@ -135,7 +135,7 @@ final class MirrorPlan {
     private String brokerSetting(String key) {
         if (broker == null) {
             List<MetadataResponse.Broker> all = target.nodes().metadata().brokers();
-            brokerCount = all.size();
+            brokerCount = target.nodes().registeredBrokers().brokers().size();
             int id = all.stream()
                     .mapToInt(MetadataResponse.Broker::nodeId).min().orElseThrow(() -> new Unreachable("no broker"));
             List<DescribeConfigsResponse.Config> described = target.configs().of(AdminConfigs.BROKER,
@@ -187,7 +187,8 @@ final class MirrorPlan {
     private void create(TopicChoice.Offer topic, Map<String, String> settings) {
         copied.add(topic.name());
         String byDefault = brokerSetting("default.replication.factor");
-        int replicas = topic.replicasHere(brokerCount, byDefault.isEmpty() ? 1 : Integer.parseInt(byDefault.strip()));
+        int replicas = SafeReplication.replicasOfCopy(
+                topic.replicas(), brokerCount, byDefault.isEmpty() ? 1 : Integer.parseInt(byDefault.strip()));
         TopicChoice.noteReplicas(topic, replicas, found.notes);
         String all = "partitions=" + topic.partitions()
                 + settings.entrySet().stream().map(each -> ", " + each).collect(Collectors.joining())

@@ -16,6 +16,7 @@ import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.ConfigOp;
 import moldau.status.MirrorStatus;
+import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
@@ -55,13 +56,15 @@ final class MirrorPromote {
         Arguments given = Session.read(terminal, Session.grammar("moldau mirror promote NAME [--dry-run]")
                 .value("--still", "duration", "how long the source must stand still (default: 5s)")
                 .flag(ACCEPT_LEFT_OUT, "promote although the status lists something as left out")
-                .flag(SourceFence.OPTION, "make the topics refuse producers at the source, which must run Moldau")
+                .flag(SourceFence.OPTION, "fail unless the source can refuse the topics' producers, as Moldau does")
+                .flag(SourceFence.LEAVE_OPEN, "let a source that runs Moldau go on accepting the topics' producers")
                 .flag(SKIP_RECORDS, "compare only where the logs end, and do not read the records")
                 .value(SOURCE_CONFIG, "file", "a properties file with the source's TLS and SASL settings")
                 .value(MirrorComparison.SCHEMAS_FROM, "url", MirrorComparison.SCHEMAS_FROM_HELP)
                 .value("--timeout", "duration", "wait for the brokers only so long, and keep mirroring (default: 10m)")
                 .flag(MirrorCommand.DRY_RUN, "compare the clusters, and only list the changes"), words);
         if (given == null) return Exit.OK;
+        given.exclude(SourceFence.OPTION, SourceFence.LEAVE_OPEN);
         String name = given.onlyWord("the name of a mirror");
         return Session.run(
                 terminal, given, null, cluster -> new MirrorPromote(terminal, given, cluster.admin(), name).run());
@@ -72,9 +75,8 @@ final class MirrorPromote {
         try (ClusterAdmin source = connect(status.definition())) {
             MirrorComparison comparison = source == null ? null
                     : new MirrorComparison(terminal, source, admin, given, !given.has(SKIP_RECORDS));
-            SourceFence fence = given.has(SourceFence.OPTION) ? new SourceFence(source, admin) : null;
-            if (fence != null) fence.check(comparison.topics(status));
-            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(source, status, comparison);
+            SourceFence fence = source == null ? null : fence(source, status, comparison);
+            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(source, status, comparison, fence != null);
             if (!status.definition().phase().isOver() && comparison != null) {
                 MirrorComparison.Outcome outcome = comparison.beforePromotion(status);
                 // Read the status again, because the comparison may have taken hours.
@@ -95,14 +97,33 @@ final class MirrorPromote {
         return MirrorSwitch.await(terminal, admin, status, timeoutMs);
     }
 
+    /// @return null if the source is to stay open, or cannot refuse producers
+    private SourceFence fence(ClusterAdmin source, MirrorStatus status, MirrorComparison comparison) {
+        // The source of a mirror that has ended may have been opened again on purpose.
+        boolean isWanted = given.has(SourceFence.OPTION)
+                || !given.has(SourceFence.LEAVE_OPEN) && !status.definition().phase().isOver();
+        if (!isWanted) return null;
+        List<String> topics = toFence(status, comparison);
+        var fence = new SourceFence(source, admin);
+        if (!given.has(SourceFence.OPTION) && !fence.isKnownTo(topics)) return null;
+        fence.check(topics);
+        return fence;
+    }
+
+    /// The applications that stay at the source still register schemas, and the two registries' ids keep apart.
+    private List<String> toFence(MirrorStatus status, MirrorComparison comparison) {
+        return comparison.topics(status).stream()
+                .filter(each -> given.has(SourceFence.OPTION) || !each.equals(ConditionalBatch.TOPIC)).toList();
+    }
+
     /// Blocks the source's producers and then promotes, so that the brokers copy every record that the source has
     /// acknowledged.
     private MirrorStatus promoteBehind(SourceFence fence, MirrorComparison comparison, MirrorStatus status) {
         try {
-            fence.raise(comparison.topics(status));
+            fence.raise(toFence(status, comparison));
             MirrorStatus promoted = promote(status);
             // The mirror may have gained topics meanwhile.
-            fence.raise(comparison.topics(promoted));
+            fence.raise(toFence(promoted, comparison));
             return promoted;
         } catch (Failure | Refused | Unreachable e) {
             MirrorPhase phase = MirrorCommand.status(admin, name).definition().phase();
@@ -125,11 +146,16 @@ final class MirrorPromote {
             why = unreachable.getMessage();
         }
         if (needsSource) throw given.grammar().misused("cannot read the source: " + why);
+        if (!given.has(SourceFence.LEAVE_OPEN) && !mirror.phase().isOver()) {
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "cannot read the source, to compare it and to make it"
+                    + " refuse producers: " + why)
+                    .hint("if its producers are stopped", "add " + SourceFence.LEAVE_OPEN);
+        }
         say(terminal, "not compared: the records: " + why);
         return null;
     }
 
-    private int dryRun(ClusterAdmin source, MirrorStatus status, MirrorComparison comparison) {
+    private int dryRun(ClusterAdmin source, MirrorStatus status, MirrorComparison comparison, boolean fences) {
         MirrorComparison.Outcome outcome = comparison.everything(status);
         if (!status.definition().phase().isOver()) new SourceReadiness(source, outcome.rest()).check();
         var changes = new ArrayList<>(outcome.rest().changes());
@@ -138,8 +164,8 @@ final class MirrorPromote {
             if (each.state() != MirrorProgress.State.WAITING) continue;
             outcome.rest().notes.waiting(each.name() + ": " + each.reason());
         }
-        if (given.has(SourceFence.OPTION)) {
-            comparison.topics(status).forEach(each -> changes.add("refuse the source's producers of " + each));
+        if (fences) {
+            toFence(status, comparison).forEach(each -> changes.add("refuse the source's producers of " + each));
         }
         // The logs have grown during the comparison.
         MirrorStatus after = MirrorCommand.status(admin, name);

@@ -23,6 +23,7 @@ import moldau.wire.mirror.TopicMirror;
 /// gets an error, instead of writing records that nobody reads.
 final class SourceFence {
     static final String OPTION = "--fence-source";
+    static final String LEAVE_OPEN = "--leave-source-open";
 
     private final ClusterAdmin source;
     private final String targetId;
@@ -34,6 +35,11 @@ final class SourceFence {
         this.targetId = target.nodes().describe().clusterId();
     }
 
+    /// Whether all brokers of the source run Moldau.
+    boolean isKnownTo(Collection<String> topics) {
+        return values(topics).values().stream().allMatch(values -> values.size() == topics.size());
+    }
+
     /// Validates that the source supports and permits fencing these topics, and changes nothing.
     void check(Collection<String> topics) {
         values(topics).forEach((broker, values) -> {
@@ -42,7 +48,14 @@ final class SourceFence {
                     + " Kafka or an older release, and cannot refuse producers")
                     .hint("instead", "revoke the permission Write at the source, and leave out " + OPTION);
         });
-        alter(topics, targetId, true);
+        try {
+            alter(topics, targetId, true);
+        } catch (Refused refused) {
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the source cannot be closed to producers: "
+                    + refused.getMessage())
+                    .hint("the source's user needs", "AlterConfigs on the topics")
+                    .hint("if its producers are stopped", "add " + LEAVE_OPEN);
+        }
     }
 
     /// Returns when every broker of the source refuses the producers of these topics.

@@ -30,7 +30,7 @@ public final class VoterAdmission {
         return known != null && (known.isZero() || known.equals(voter.directory()));
     }
 
-    public boolean replaces() {
+    private boolean replaces() {
         return known != null && !isDone();
     }
 

@@ -35,6 +35,7 @@ final class InheritedSettings {
             + "|moldau\\.(audit|backup|balance|warnings|topic\\.undelete)(\\..*)?"
             + "|follower\\.fetch\\..*|replica\\.(fetch|lag)\\..*|(max\\.decompressed\\.message|message\\.max)\\.bytes"
             + "|num\\.partitions|producer\\.id\\.expiration\\.ms|moldau\\.durability"
+            + "|min\\.insync\\.replicas|default\\.replication\\.factor"
             + "|(auto\\.create\\.topics|delete\\.topic|unclean\\.leader\\.election)\\.enable");
     /// Settings that are not copied, because they are specific to one machine or depend on the number of brokers.
     private static final Pattern OWN = Pattern.compile("log\\.dirs?|.*\\.class\\.path|.*\\.listener\\.name"
@@ -76,10 +77,7 @@ final class InheritedSettings {
         try {
             ClusterListeners.expectIn(own.getOrDefault(BrokerSettings.LISTENERS.key(), listeners), cluster.admin(),
                     asked(cluster.admin()));
-            SortedMap<String, String> configured = configured(cluster.admin());
-            // A new node keeps deleted topics by default, but not in a cluster that does not.
-            configured.putIfAbsent(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), "0");
-            return new InheritedSettings(own, folder, terminal.err()).from(configured);
+            return new InheritedSettings(own, folder, terminal.err()).from(configured(cluster.admin()));
         } catch (Refused e) {
             terminal.err().println("warning the cluster's settings, such as those for remote storage, were not copied: "
                     + e.getMessage());

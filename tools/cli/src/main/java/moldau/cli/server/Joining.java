@@ -59,7 +59,8 @@ final class Joining {
     private void found() {
         String host = given.get("--listen", "");
         int port = port(host);
-        var node = new NewNode(folder, 1, true, host, port, List.of(Place.shown(host) + ":" + (port + 1)), 1, true);
+        FormerCluster.expectNone(host, port + 1, "");
+        var node = new NewNode(folder, 1, true, host, port, List.of(Place.shown(host) + ":" + (port + 1)));
         node.found(Map.of(), List.of());
     }
 
@@ -76,8 +77,7 @@ final class Joining {
         String host = given.has("--listen") ? given.get("--listen", "") : hereAsSeenBy(seed);
         int port = port(host);
         Place place = Place.in(cluster, new Endpoint(host, port), terminal);
-        var node = new NewNode(folder, place.id(), place.votes(), host, port, place.controllersWith(host, port + 1),
-                place.brokers(), place.grows());
+        var node = new NewNode(folder, place.id(), place.votes(), host, port, place.controllersWith(host, port + 1));
         node.join(place.clusterId(), inherited);
     }
 

@@ -65,15 +65,9 @@ final class NodeOptions {
 
     /// @param file null for the development node, unless variables say otherwise
     static NodeSettings read(Arguments given, String file, Map<String, String> environment) {
-        return read(given, file, environment, Map.of());
-    }
-
-    /// @param defaults settings that the file, variables and options override
-    static NodeSettings read(
-            Arguments given, String file, Map<String, String> environment, Map<String, String> defaults) {
         SortedMap<String, String> variables = EnvironmentSettings.read(environment);
         Map<String, String> changes = given.pairs("--set");
-        Map<String, String> all = new LinkedHashMap<>(defaults);
+        Map<String, String> all = new LinkedHashMap<>();
         if (file != null) all.putAll(SettingsFile.read(file));
         boolean isDevelopment = file == null && isDevelopment(given, environment);
         if (isDevelopment && given.has("--port")) all.putAll(atPort(given));

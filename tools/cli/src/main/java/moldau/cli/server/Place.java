@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
-import moldau.balance.ReplicationDefaults;
 import moldau.base.Endpoint;
 import moldau.cli.local.NewNode;
 import moldau.cli.session.ClusterClients;
@@ -21,9 +20,7 @@ import moldau.wire.message.DescribeQuorumResponse;
 /// @param id the id of the node that had this address, or else an unused one
 /// @param votes whether the node also becomes a controller
 /// @param controllers the `host:port` of each existing controller
-/// @param brokers the number of brokers, including the new node
-/// @param grows whether the cluster adapts the replication factor of new topics to its number of brokers
-record Place(String clusterId, int id, boolean votes, List<String> controllers, int brokers, boolean grows) {
+record Place(String clusterId, int id, boolean votes, List<String> controllers) {
     private static final int VOTERS = 3;
 
     /// @param own the new node's address on the listener through which `cluster` is reached
@@ -40,12 +37,11 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
         }
         var voters = quorum.partition().currentVoters();
         boolean votes = voters.size() < VOTERS && voters.stream().noneMatch(each -> each.replicaDirectoryId().isZero());
-        boolean grows = ReplicationDefaults.of(cluster.admin()).grows();
         if (predecessor(known, own) instanceof Integer id) {
             terminal.err().println("warning node " + id + " had the address " + own + ": this node takes its place, and"
                     + " copies its data from the other nodes");
             return new Place(known.clusterId(), id, voters.stream().anyMatch(each -> each.replicaId() == id),
-                    controllers, known.brokers().size(), grows);
+                    controllers);
         }
         int id = freeId(known, quorum);
         for (var each : known.brokers()) {
@@ -54,7 +50,7 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
                     + " joins as node " + id + " without replacing it. Only a node with the same address does that."
                     + " If it is gone for good, run `moldau broker drain " + each.brokerId() + "`");
         }
-        return new Place(known.clusterId(), id, votes, controllers, known.brokers().size() + 1, grows);
+        return new Place(known.clusterId(), id, votes, controllers);
     }
 
     /// The id is stored on the node's disk, so after the loss of that disk only the address tells who the node was.

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import moldau.balance.ReplicationDefaults;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NewVoter;
 import moldau.cli.quorum.VoterAdmission;
@@ -73,13 +72,7 @@ final class QuorumEntry {
 
     private void enter(ClusterClients cluster) throws IOException {
         var voter = NewVoter.of(server.node().settings().settings().given());
-        var admission = new VoterAdmission(cluster.admin().quorum(), voter);
-        admission.carryOut();
-        // If the cluster has just grown to three nodes and no topic has fewer replicas, min.insync.replicas can be
-        // raised now, without waiting for `moldau balance`.
-        if (!admission.replaces() && ReplicationDefaults.of(cluster.admin()).isInSyncLow()) {
-            ReplicationDefaults.raiseInSync(cluster.admin());
-        }
+        new VoterAdmission(cluster.admin().quorum(), voter).carryOut();
         Files.deleteIfExists(marker);
     }
 }

@@ -78,11 +78,12 @@ final class Securing {
         String host = given.get("--listen", "127.0.0.1");
         if (host.indexOf(':') >= 0) throw given.grammar().misused("--secure needs a host name or an IPv4 address");
         int port = port(host);
+        if (given.has("--listen")) FormerCluster.expectNone(host, port + 1, " --secure");
         password = NewUser.randomPassword();
         SecretFile.folder(folder);
         String authority = certificates(host);
         clientFiles(host, port, authority).write(USER, password);
-        var node = new NewNode(folder, 1, true, host, port, List.of(host + ":" + (port + 1)), 1, true);
+        var node = new NewNode(folder, 1, true, host, port, List.of(host + ":" + (port + 1)));
         node.found(settings(host, port, true), List.of(NewUser.credential(USER, password)));
         return file.toString();
     }
@@ -132,8 +133,7 @@ final class Securing {
         settings.putAll(inherited);
         settings.putAll(welcome.shared());
         if (!welcome.user().isEmpty()) clientFiles(host, port, welcome.authority()).write(welcome.user());
-        new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.brokers(), place.grows())
-                .join(place.clusterId(), settings);
+        new NewNode(folder, place.id(), place.votes(), host, port, controllers).join(place.clusterId(), settings);
     }
 
     /// Describes a node certificate to issue. It is backdated by a day to tolerate clock skew.

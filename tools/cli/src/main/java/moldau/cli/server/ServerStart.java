@@ -15,6 +15,7 @@ import moldau.broker.Node;
 import moldau.broker.NodeRefused;
 import moldau.broker.config.EnvironmentSettings;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.ReplicationFit;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.connection.BoundListener;
 import moldau.broker.copy.OriginalRunning;
@@ -35,6 +36,7 @@ import moldau.server.EndpointRefused;
 import moldau.server.NodeServer;
 import moldau.server.Version;
 import moldau.server.watch.NodeBalancer;
+import moldau.state.cluster.ClusterImage;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -79,7 +81,8 @@ public final class ServerStart {
                         + " use the address that `moldau server invite` prints")
                 .value("--token-file", "file", "read the join token from this file (default: prompt for it)")
                 .value("--apply", "file", "apply this YAML file when the broker has started, as `moldau apply` does")
-                .flag("--format", "format empty log directories with the cluster id in the variable CLUSTER_ID");
+                .flag("--format", "format empty log directories, with the cluster id in the variable CLUSTER_ID; a"
+                        + " single node draws one");
     }
 
     /// Returns when clients can use the node.
@@ -99,16 +102,16 @@ public final class ServerStart {
             new EmptiedDisk(given, Path.of(file), settings).rejoin(terminal);
             settings = NodeOptions.read(given, file, environment);
         }
-        Map<String, String> undelete = isDevelopment ? DevelopmentUndelete.defaults(settings) : Map.of();
-        if (!undelete.isEmpty()) settings = NodeOptions.read(given, file, environment, undelete);
         if (isMade) warnOfOtherAddress(terminal, given, settings, file);
         ApplyAtStart apply = given.has("--apply") && settings.isBroker()
                 ? new ApplyAtStart(terminal, given.get("--apply", "")) : null;
         log(environment, isDevelopment, settings);
-        Started started =
-                start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given.has("--format"), apply);
+        Started started = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given, isTold, apply);
         NodeServer server = started.server();
-        if (!undelete.isEmpty()) DevelopmentUndelete.remember(settings);
+        if (server.node().vitals().image() instanceof ClusterImage image) {
+            ReplicationFit.overruledMinimum(settings.settings(), image)
+                    .ifPresent(LoggerFactory.getLogger(ServerStart.class)::warn);
+        }
         QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
         if (apply != null) apply.begin(server, isTold);
@@ -165,12 +168,13 @@ public final class ServerStart {
     /// @param tookMs until clients could use it
     private record Started(NodeServer server, long tookMs) {}
 
+    /// @param isTold whether the node has a user's file or variables
     /// @param apply null without `--apply`
     private static Started start(
-            NodeSettings settings, String file, String clusterId, boolean formats, ApplyAtStart apply) {
+            NodeSettings settings, String file, String clusterId, Arguments given, boolean isTold, ApplyAtStart apply) {
         Ending ending = null;
         try {
-            if (formats) FirstFormat.ifEmpty(settings, clusterId);
+            if (isTold || given.has("--format")) FirstFormat.ifEmpty(settings, clusterId, given.has("--format"));
             prepareCodecs(settings);
             NodeServer server = NodeServer.launch(settings, clusterId);
             if (apply != null) apply.announce(server);

@@ -88,7 +88,7 @@ final class TrainingCluster implements AutoCloseable {
                 "offsets.topic.num.partitions", count, "transaction.state.log.num.partitions", count,
                 "group.initial.rebalance.delay.ms", "0"));
         NodeSettings settings = NodeOptions.read(ServerStart.grammar().read(List.of("-c", file.toString())), Map.of());
-        FirstFormat.ifEmpty(settings, TrainingFiles.CLUSTER_ID);
+        FirstFormat.ifEmpty(settings, TrainingFiles.CLUSTER_ID, true);
         return NodeServer.launch(settings, "");
     }
 

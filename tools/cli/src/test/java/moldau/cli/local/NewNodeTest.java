@@ -21,7 +21,7 @@ class NewNodeTest {
     Path folder;
 
     private NewNode node() {
-        return new NewNode(folder, 1, true, "127.0.0.1", 9092, List.of("127.0.0.1:9093"), 1, true);
+        return new NewNode(folder, 1, true, "127.0.0.1", 9092, List.of("127.0.0.1:9093"));
     }
 
     @Test
