@@ -1,5 +1,6 @@
 package moldau.state.cluster;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,8 +77,11 @@ public final class ClusterMinimum {
         if (given == before || given < NONE) return;
         to.add(ClusterNotes.record(ofNode(node), given == NONE ? null : Integer.toString(given)));
         if (!image.isElrEnabled() || !applies(given, before, stored(image), noted.has(OF_REQUEST), isKnown)) return;
-        to.add(new ConfigRecord(ConfigResource.BROKER, "", Scene.MIN_ISR, Integer.toString(given)));
-        new EligibleLeaders(scene, to).minimumChanged(ConfigResource.ALL_BROKERS);
+        var change = new ArrayList<MetadataRecord>();
+        change.add(new ConfigRecord(ConfigResource.BROKER, "", Scene.MIN_ISR, Integer.toString(given)));
+        // The registration has just taken the broker out of its partitions, some of which only it can lead again.
+        new EligibleLeaders(scene.after(to), change).minimumChanged(ConfigResource.ALL_BROKERS);
+        to.addAll(change);
     }
 
     /// The latest decision counts. A line that somebody has changed is one, and so is a line that was added to the file

@@ -26,7 +26,7 @@ final class EligibleLeaders {
 
     void minimumChanged(ConfigResource resource) {
         if (!scene.image().isElrEnabled()) return;
-        Scene after = after();
+        Scene after = scene.after(records);
         BiPredicate<TopicImage, PartitionImage> isKept =
                 (topic, partition) -> isShort(topic, partition, scene) && isShort(topic, partition, after);
         if (resource.type() == ConfigResource.TOPIC) {
@@ -51,13 +51,6 @@ final class EligibleLeaders {
             if (hasSome(entry.getValue(), (_, _) -> true)) topics.add(entry.getValue());
         }
         return topics;
-    }
-
-    /// With the minimum of then.
-    private Scene after() {
-        var fold = new ClusterFold(scene.image());
-        for (MetadataRecord each : records) fold.apply(each);
-        return new Scene(fold.image(), scene.rules(), scene.random(), scene.nodeId());
     }
 
     private void forget(List<TopicImage> all, BiPredicate<TopicImage, PartitionImage> isKept) {

@@ -22,6 +22,13 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
         return value != null ? value : inherited(ConfigResource.TOPIC, key);
     }
 
+    /// The scene in which these records are in force.
+    Scene after(List<MetadataRecord> records) {
+        var fold = new ClusterFold(image);
+        records.forEach(fold::apply);
+        return new Scene(fold.image(), rules, random, nodeId);
+    }
+
     /// What holds for a broker setting on this node: its dynamic value, the one of all brokers, or the file's.
     String brokerConfig(String key) {
         return inherited(ConfigResource.BROKER, key);

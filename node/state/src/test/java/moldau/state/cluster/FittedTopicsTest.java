@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A cluster in whose files nothing is set.
 class FittedTopicsTest {
@@ -199,6 +200,21 @@ class FittedTopicsTest {
         restartWith(3, 0);
 
         assertEquals(FITTED, minimum("orders"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOnlyReplicaLeadsAgainAfterARestartWithANewLine(boolean hasCrashed) {
+        stage.start(1);
+        stage.create("orders", 1, -1);
+        long epoch = stage.image().broker(1).epoch();
+
+        stage.controller.activate(stage.nowMs);
+        stage.register(Stage.registration(1, 2).withPreviousBrokerEpoch(hasCrashed ? -1 : epoch).withMinInSync(2));
+        stage.heartbeat(stage.beat(1));
+
+        assertEquals("2", ofCluster());
+        assertEquals(1, stage.partition("orders", 0).leader());
     }
 
     @Test
