@@ -67,7 +67,7 @@ newer_source() {
 build() {
   command -v mvn > /dev/null || {
     say "moldau: Maven 3.10 is needed once, to build this clone"
-    say "  install it:  https://maven.apache.org/install.html | macOS: brew install maven"
+    say "  install it:  Linux: unpack Apache Maven's archive, and add its bin directory to PATH | macOS: brew install maven"
     exit 1
   }
   (

@@ -14,7 +14,7 @@ runs:
     - shell: bash
       run: |
         version=3.10.3
-        curl -fsSL "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.tar.gz" | tar -xzC /opt
+        curl -fsSL "https://archive.apache.org/dist/maven/maven-3/$version/binaries/apache-maven-$version-bin.tar.gz" | tar -xzC /opt
         echo "/opt/apache-maven-$version/bin" >> "$GITHUB_PATH"
     - uses: actions/setup-node@v5
       with:
