@@ -51,6 +51,7 @@ public final class NodeProcess implements AutoCloseable {
     private final Map<String, String> environment = new TreeMap<>();
     private final List<String> wrapper = new ArrayList<>();
     private boolean isAlone;
+    private boolean formatsItself;
     private int controllerPort;
     private String classPath;
     private Process process;
@@ -156,6 +157,12 @@ public final class NodeProcess implements AutoCloseable {
         return this;
     }
 
+    /// Its first start has `--format`. That is for directories which only its own process can see.
+    public NodeProcess formattingItself() {
+        formatsItself = true;
+        return this;
+    }
+
     /// One more variable of its environment, from the next start on.
     public NodeProcess withEnvironment(String name, String value) {
         environment.put(name, value);
@@ -225,11 +232,10 @@ public final class NodeProcess implements AutoCloseable {
         starts++;
         try {
             Path file = properties(more);
-            if (installation != null) formatByScript(file);
-            else if (!isAlone) format();
-            else if (make == Make.MOLDAU) formatAlone(more);
+            if (!formatsItself) formatIfEmpty(file, more);
             var command = new ArrayList<>(wrapper);
             command.addAll(command(file));
+            if (formatsItself && starts == 1) command.add("--format");
             var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log().toFile());
             builder.environment().putAll(environment);
             process = HaltWatch.watch(builder.start(), log());
@@ -277,6 +283,12 @@ public final class NodeProcess implements AutoCloseable {
                 : installation.resolve("moldau").toString();
         return launcher.isEmpty() ? JavaCommand.server(jvmOptions, "server", "start", "-c", file.toString())
                 : List.of(launcher, "server", "start", "-c", file.toString());
+    }
+
+    private void formatIfEmpty(Path file, String... more) {
+        if (installation != null) formatByScript(file);
+        else if (!isAlone) format();
+        else if (make == Make.MOLDAU) formatAlone(more);
     }
 
     private void format() {

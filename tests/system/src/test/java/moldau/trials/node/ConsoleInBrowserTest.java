@@ -62,7 +62,7 @@ class ConsoleInBrowserTest {
         String[] settings = {"moldau.http.listeners=" + address, "log.dirs=" + home.resolve("disk/data")};
         HttpServer fate = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         try (var disk = new SmallDisk(home.resolve("disk"));
-                NodeProcess node = NodeProcess.in(home).within(disk.entrance()).start(settings)) {
+                NodeProcess node = NodeProcess.in(home).within(disk.entrance()).formattingItself().start(settings)) {
             fill(node.bootstrap());
             fate.createContext("/", call -> {
                 switch (call.getRequestURI().getPath()) {
