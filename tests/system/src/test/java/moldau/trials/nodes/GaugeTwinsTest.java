@@ -65,6 +65,13 @@ class GaugeTwinsTest {
             each("kafka.server:type=ReplicaFetcherManager,clientId=Replica,name=", "MaxLag FailedPartitionsCount"),
             each("kafka.log:type=", "LogManager,name=OfflineLogDirectoryCount Log,name=Log*Offset,topic=orders,*"),
             Stream.of("kafka.cluster:type=Partition,*")).flatMap(each -> each).toList();
+    /// By how much our gauges differ while `moved` is reassigned. Apache Kafka counts the new replica for the minimum
+    /// at once, and so rejects writes. We count it once it has been in sync, and so must not ring that alert.
+    private static final Map<String, Integer> WHILE_MOVING = Map.of(
+            "kafka.cluster:type=Partition,name=UnderMinIsr,topic=moved,partition=0", -1,
+            "kafka.cluster:type=Partition,name=AtMinIsr,topic=moved,partition=0", 1,
+            REPLICAS + "UnderMinIsrPartitionCount", -1,
+            REPLICAS + "AtMinIsrPartitionCount", 1);
 
     @TempDir
     Path dir;
@@ -249,8 +256,19 @@ class GaugeTwinsTest {
 
     private List<String> differing() throws Exception {
         Map<ObjectName, String> own = ours.gauges();
-        return apaches.gauges().entrySet().stream().filter(each -> !each.getValue().equals(own.get(each.getKey())))
-                .map(each -> each.getKey() + " is " + own.get(each.getKey()) + ", and " + each.getValue() + " in Kafka")
+        return expected().entrySet().stream().filter(each -> !each.getValue().equals(own.get(each.getKey())))
+                .map(each -> each.getKey() + " is " + own.get(each.getKey()) + " instead of " + each.getValue())
                 .sorted().toList();
+    }
+
+    private Map<ObjectName, String> expected() throws Exception {
+        Map<ObjectName, String> values = apaches.gauges();
+        if ("1".equals(values.get(new ObjectName(REPLICAS + "ReassigningPartitions")))) {
+            for (var each : WHILE_MOVING.entrySet()) {
+                values.compute(new ObjectName(each.getKey()),
+                        (_, kafkas) -> String.valueOf(Integer.parseInt(kafkas) + each.getValue()));
+            }
+        }
+        return values;
     }
 }
