@@ -291,7 +291,7 @@ public final class BrokerSettings {
                     .note("Marks a file that 1.0.0 has generated: its replication factors of 3 and its minimums count "
                             + "as not set, and the cluster's topics gain replicas. Do not set it."));
 
-    /// Off by default, because people also delete topics for legal reasons. The active controller's value counts.
+    /// On by default, because a deletion is easily a mistake. The active controller's value counts.
     public static final Setting<Integer> MOLDAU_TOPIC_UNDELETE_HOURS =
             TABLE.add(ofInt("moldau.topic.undelete.hours", 24).between(0, 8760).clusterWide().internal()
                     .note("For how many hours a deleted topic can be undeleted; 0 deletes topics for good."));
