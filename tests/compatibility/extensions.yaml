@@ -246,11 +246,11 @@ sections:
         since: 2.0.0
         purpose: The block with which [`moldau doctor`](diagnosis.md#moldau-doctor) measures a flush. It exists only meanwhile.
         apache: It ignores it.
-      - names: [moldau-untold-loss]
+      - names: [moldau-last-use]
         since: 2.0.0
         purpose: >-
-          A start has found a log missing or short, and its broker has not registered since. After another crash, no
-          log of the directory ends the wait of an election.
+          The offset of the metadata up to which a broker has used the directory. If it is missing or old after a crash,
+          no log of the directory [ends the wait of an election](controllers.md#elections-without-a-complete-replica).
         apache: It ignores it.
       - names: [moldau-log-dirs]
         since: 0.5.0

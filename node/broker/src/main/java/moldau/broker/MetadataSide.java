@@ -18,6 +18,7 @@ import moldau.broker.metadata.MetadataListener;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.SnapshotSource;
 import moldau.broker.remote.MovedBrokers;
+import moldau.broker.storage.LastUses;
 import moldau.replication.raft.OffsetAndEpoch;
 import moldau.replication.raft.Quorum;
 import moldau.state.Runtime;
@@ -51,6 +52,8 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private final Failovers failovers;
     private final boolean failsOverFast;
     private final MovedBrokers moved;
+    /// Null on a node that is no broker.
+    private final LastUses lastUses;
     private MetadataLog log;
     private Controller controller;
     private ActiveController active;
@@ -68,7 +71,8 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
             World world, ControllerLimits limits, ConfigRules rules, ClusterFeed feed,
             LocalChannel channel, FeatureTable features, Elsewhere elsewhere, Vettings vettings,
             Consumer<ClusterImage> authentications, Containment containment, Failovers failovers,
-            boolean failsOverFast, MovedBrokers moved) {
+            boolean failsOverFast, MovedBrokers moved, LastUses lastUses) {
+        this.lastUses = lastUses;
         this.moved = moved;
         this.failovers = failovers;
         this.failsOverFast = failsOverFast;
@@ -118,6 +122,13 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     public void snapshotEnds() {
         feed.loaded(snapshot, endOffset);
         snapshot = null;
+        if (lastUses != null && !upToDate) lastUses.skipped(endOffset);
+    }
+
+    @Override
+    public void written(long baseOffset, int epoch, long timestampMs) {
+        if (lastUses == null || upToDate || log.isUpToDate(baseOffset)) return;
+        lastUses.replayed(baseOffset, epoch, timestampMs, feed.broker(limits.nodeId()));
     }
 
     @Override
@@ -145,6 +156,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
             features.update(feed.image(), endOffset, kraftVersion);
         }
         if (active != null) active.committed(endOffset);
+        if (lastUses != null && upToDate) lastUses.reached(feed.image(), endOffset);
     }
 
     @Override

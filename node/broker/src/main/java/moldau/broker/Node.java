@@ -62,7 +62,9 @@ import moldau.broker.remote.NodeLinks;
 import moldau.broker.security.Guards;
 import moldau.broker.security.TokenCheck;
 import moldau.broker.share.QueueRoom;
+import moldau.broker.storage.BrokerIncarnation;
 import moldau.broker.storage.DataDirectory;
+import moldau.broker.storage.LastUses;
 import moldau.replication.leader.LeaderLease;
 import moldau.replication.leader.PinRequests;
 import moldau.replication.leader.PlannedRequests;
@@ -167,7 +169,7 @@ public final class Node {
         channel.feed(feed);
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
                 elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard, containment, failovers,
-                FastFailover.shortensSessions(settings.settings()), moved);
+                FastFailover.shortensSessions(settings.settings()), moved, broker == null ? null : newLastUses());
         this.controller = settings.isController() ? newController(features) : null;
         this.probes = new NodeProbes(this, world.loops(), metadataLog, home.replica(settings), broker,
                 broker == null ? null : newContacts());
@@ -183,6 +185,11 @@ public final class Node {
                 new CopyCheck.Parts(disk, metadataLog,
                         Elsewhere.locations(settings, addresses, disk, metadataLog::votersAtOpening),
                         way.apply(guards.networks().toControllers()), way.apply(guards.networks().toBrokers())));
+    }
+
+    private LastUses newLastUses() {
+        return new LastUses(world, new BrokerIncarnation(settings.nodeId(), this::brokerEpoch), broker.dirs(),
+                settings.settings().get(QuorumSettings.BROKER_SESSION_TIMEOUT_MS));
     }
 
     private BrokerContacts newContacts() {

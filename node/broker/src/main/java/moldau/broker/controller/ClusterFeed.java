@@ -7,6 +7,7 @@ import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.partition.Shards;
 import moldau.broker.storage.AssignedPartitions;
+import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
@@ -168,6 +169,11 @@ public final class ClusterFeed {
     /// The end of the metadata that [#image] is made of. On this loop.
     public long imageEnd() {
         return endOffset;
+    }
+
+    /// As [ClusterFold#broker]. On this loop.
+    public BrokerImage broker(int id) {
+        return fold.broker(id);
     }
 
     /// The image as of the last commit, published or not. On this loop.

@@ -21,6 +21,10 @@ public interface MetadataListener {
 
     void snapshotEnds();
 
+    /// Says when a controller has written the batch that is told next, or a batch of control records. It is not called
+    /// for the batches that this process has written and still has in memory.
+    default void written(long baseOffset, int epoch, long timestampMs) {}
+
     /// Records of one committed batch, at `baseOffset` and the offsets after it.
     void committed(long baseOffset, List<MetadataRecord> records);
 

@@ -173,6 +173,7 @@ final class Telling {
     }
 
     private void tell(Batch batch) {
+        listener.written(batch.baseOffset(), batch.leaderEpoch(), batch.maxTimestamp());
         if (!batch.isControl()) tell(batch.baseOffset(), walk.records(batch));
     }
 

@@ -289,7 +289,7 @@ public final class AssignedPartitions {
         partition.tune(of, nodeId);
         if (!dropped.has(wanted.topicId(), name.partition())) {
             partition.inheritsRecords(!opened.facts().has(ReplicaFact.ABSENT) && !opened.log().losses().wasShort()
-                    && !opened.directory().untoldLoss().isInherited());
+                    && opened.directory().lastUse().vouches());
         }
         dropped.opened(wanted.topicId(), name.partition());
         if (DoubtTable.decide(OnOpening.class, opened.facts()) == OnOpening.DOUBT) {
@@ -575,7 +575,6 @@ public final class AssignedPartitions {
     /// What the metadata gave to this life may be led. It takes from the former life what that led.
     private void begin(ClusterImage image) {
         registered = true;
-        opener.registered(shard);
         for (Partition each : shard.partitions()) {
             PartitionImage now = image.partition(each.topicId(), each.name().partition());
             if (!each.isGone() && now != null && now.replicas().has(nodeId)) assume(each, now, image);

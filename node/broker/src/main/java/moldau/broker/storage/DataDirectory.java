@@ -23,7 +23,7 @@ import moldau.wire.Uuid;
 /// @param claiming keeps a log from being claimed while it is renamed
 public record DataDirectory(
         Uuid id, Disk disk, Logs logs, Logs.Inventory inventory, Map<TopicPartition, Unopened> waiting,
-        Map<TopicPartition, Path> futures, CheckpointNotes noted, WorkLock claiming, UntoldLoss untoldLoss) {
+        Map<TopicPartition, Path> futures, CheckpointNotes noted, WorkLock claiming, LastUse lastUse) {
     /// @param revived what to open a log with that was undeleted or dropped; null for one that the start has found
     /// @param isClaimed whether it is being opened
     public record Unopened(OpeningHints revived, boolean isClaimed) {}
@@ -35,7 +35,7 @@ public record DataDirectory(
         for (TopicPartition each : inventory.live()) waiting.put(each, new Unopened(null, false));
         return new DataDirectory(id, disk, logs, inventory, waiting, futures,
                 new CheckpointNotes(disk, logs, inventory, waiting.keySet()), new WorkLock(disk),
-                new UntoldLoss(disk));
+                new LastUse(disk, id));
     }
 
     /// The names of the [#waiting] logs. Whoever has opened one removes it.

@@ -334,20 +334,10 @@ public final class LogOpener {
     private static void noteLoss(Wanted wanted, DataDirectory directory) {
         if (!wanted.facts().has(ReplicaFact.INHERITED)) return;
         try {
-            directory.untoldLoss().note();
+            directory.lastUse().lostRecords();
         } catch (DiskFault fault) {
-            // A broker with a full disk has to start, or nobody could delete a topic from it.
+            // Few file systems need room for a deletion, and there too a broker must start to have topics deleted.
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
-        }
-    }
-
-    /// The metadata has this process's registration.
-    void registered(Shard shard) {
-        for (DataDirectory each : dirs.found()) {
-            if (!each.untoldLoss().registered() || isOffline(each)) continue;
-            shard.work(each.disk().dir()).run(null, each.untoldLoss()::forget, shard.loop(), failure -> {
-                if (failure != null) failures.failed(each, failure);
-            });
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.sim.SimDisk;
+import moldau.log.OffsetMark;
 import moldau.replication.raft.VoterSet;
 import moldau.wire.Uuid;
 import org.junit.jupiter.api.Test;
@@ -33,9 +34,7 @@ class LostMetadataLogTest {
     }
 
     private void mark(long offset) {
-        try (Disk.File file = disk.open(CommitMark.FILE, Disk.Mode.CREATE)) {
-            file.write(0, CommitMark.encode(offset, ID));
-        }
+        new OffsetMark(disk, CommitMark.FILE, ID).write(offset, true);
     }
 
     private long start() {

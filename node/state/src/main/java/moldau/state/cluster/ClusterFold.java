@@ -80,6 +80,11 @@ public final class ClusterFold {
         return image;
     }
 
+    /// A broker of [#image], or null. This spares a replay the building of the topics after each batch.
+    public BrokerImage broker(int id) {
+        return image.broker(id);
+    }
+
     /// What may be acted on and has not been told yet: everything since the last call, without an
     /// unfinished transaction.
     public ClusterDelta publish() {

@@ -169,10 +169,11 @@ final class DiskHarm {
         stage.reached().saw("an old disk came back");
         machine.cutPower();
         for (SimDisk each : old) machine.host().replace(each);
-        // The manual asks for this file, because nothing else tells a recent snapshot from the disk after a crash.
+        // These snapshots are only seconds old. Nothing tells them from the disk after a crash, so the manual asks for
+        // this deletion.
         machine.look(() -> {
             for (SimDisk each : old) {
-                each.open(new Path("moldau-untold-loss"), Disk.Mode.CREATE).close();
+                each.delete(new Path("moldau-last-use"));
                 each.syncDirectory(Path.ROOT);
             }
             return null;

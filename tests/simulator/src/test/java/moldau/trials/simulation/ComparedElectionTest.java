@@ -3,8 +3,10 @@ package moldau.trials.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.Chance;
+import moldau.base.sim.SimDisk;
 import moldau.wire.message.ElectLeadersRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +97,50 @@ class ComparedElectionTest extends ReplicasFixture {
         start(CONTROLLER, 2, 3);
         universe.run(900 * SECOND);
         assertFalse(partition().hasLeader());
+    }
+
+    /// A controller that is new at the return has heard nothing from the broker's earlier life.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaOnASnapshotOfItsVolumeEndsNoWait(boolean doesControllerCrash) {
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        stop(3);
+        var all = new ArrayList<>(write(0, 10));
+        SimDisk snapshot = disk(2).copy();
+        snapshot.cutPower(new Chance(1, "snapshot", 0));
+        universe.run(16 * SECOND);
+        all.addAll(write(10, 20));
+        kill(1, 2);
+        host(2).replace(snapshot);
+        if (doesControllerCrash) {
+            kill(CONTROLLER);
+            start(CONTROLLER);
+        }
+        start(2, 3);
+        kill(1);
+        universe.run(900 * SECOND);
+        assertFalse(partition().hasLeader());
+        start(1);
+        assertAllServe(all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaThatReturnsLongAfterItsCrashEndsTheWait(boolean doesControllerCrash) {
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        stop(3);
+        List<String> all = write(0, 10);
+        universe.run(60 * SECOND);
+        kill(1, 2);
+        if (doesControllerCrash) {
+            kill(CONTROLLER);
+            universe.run(600 * SECOND);
+            start(CONTROLLER);
+        }
+        universe.run(600 * SECOND);
+        start(1, 2);
+        universe.run(2 * SECOND);
+        assertEquals(all, read(partition().leader()));
     }
 
     @Test
