@@ -136,6 +136,9 @@ public interface Disk {
         /// durable.
         default void startSync() {}
 
+        /// Begins to bring the page at `position` into the cache, and does not wait for it. It is a hint.
+        default void startRead(long position) {}
+
         /// As [#sync], for a thread that does not own the file, so that the owner may close it at any moment.
         ///
         /// @return false if nothing was synced, and the caller has to open the file itself

@@ -53,6 +53,8 @@ public final class Flush {
     /// False if the disk had no room for the epochs' file. What is in the log is on the platter then,
     /// but recovery has to read it again, and so to find the epochs.
     private boolean complete = true;
+    /// The log's directory has been renamed since this flush began.
+    private boolean isGone;
     /// The active segment of a log that is closed for good, or null.
     private Segment closing;
     /// Null if the queue of snapshots is empty.
@@ -123,32 +125,45 @@ public final class Flush {
         runAll(List.of(this));
     }
 
-    /// Runs many of one disk together, which saves syncs of the directory that holds them all.
-    /// Blocks.
+    /// Runs many of one disk together. Each step is taken for all before the next, so that the syncs of their
+    /// directories share a commit of the file system. Blocks.
     public static void runAll(List<Flush> flushes) {
+        flushes.forEach(Flush::prepare);
+        for (Flush each : flushes) each.take(each::syncFiles);
+        for (Flush each : flushes) each.take(each::changeKeysIfDue);
         Flush last = null;
-        for (Flush flush : flushes) {
-            flush.runOwn();
-            if (flush.syncsParent) last = flush;
+        for (Flush each : flushes) {
+            each.take(each::syncDirectory);
+            if (each.syncsParent) last = each;
         }
         if (last != null) last.disk.syncDirectory(last.directory.parent());
     }
 
-    private void runOwn() {
-        prepare();
+    private void take(Runnable step) {
+        if (isGone) return;
         try {
-            for (Path file : files) sync(file);
-            // The next process takes this file for durable, and lets the recovery point pass its epochs.
-            if (epochs != null && !syncsEpochs) sync(directory.child(Epochs.FILE));
-            if (keys.changesFiles()) writing.run(this::changeKeys);
-            boolean renamed = epochs != null || isTierStartStored
-                || snapshots != null && !snapshots.stored().isEmpty();
-            if (syncsDirectory || renamed) disk.syncDirectory(directory);
-            for (String each : rollMarkers) disk.delete(directory.child(each));
-            covered.forEach(Key::cover);
+            step.run();
         } catch (DiskFault fault) {
             ignoreIfGone(fault);
+            isGone = true;
         }
+    }
+
+    private void syncFiles() {
+        for (Path file : files) sync(file);
+        // The next process takes this file for durable, and lets the recovery point pass its epochs.
+        if (epochs != null && !syncsEpochs) sync(directory.child(Epochs.FILE));
+    }
+
+    private void changeKeysIfDue() {
+        if (keys.changesFiles()) writing.run(this::changeKeys);
+    }
+
+    private void syncDirectory() {
+        boolean renamed = epochs != null || isTierStartStored || snapshots != null && !snapshots.stored().isEmpty();
+        if (syncsDirectory || renamed) disk.syncDirectory(directory);
+        for (String each : rollMarkers) disk.delete(directory.child(each));
+        covered.forEach(Key::cover);
     }
 
     private void changeKeys() {

@@ -158,6 +158,11 @@ final class OsFile implements Disk.File {
     }
 
     @Override
+    public void startRead(long position) {
+        if (LinuxCalls.Support.EXISTS) PageCache.startRead(real, position);
+    }
+
+    @Override
     public boolean syncIfOpen() {
         int before;
         do {

@@ -14,6 +14,7 @@ import moldau.base.backport.NeedsNewerJava;
 @NeedsNewerJava(guard = "LinuxCalls.Support.EXISTS")
 final class PageCache {
     private static final Path NOWHERE = Path.of("/dev/null");
+    private static final int POSIX_FADV_WILLNEED = 3;
     private static final int POSIX_FADV_DONTNEED = 4;
     private static final int SYNC_FILE_RANGE_WRITE = 2;
     /// The kernel caches a file in units of up to this size, and keeps a unit that the range covers only in part.
@@ -48,6 +49,16 @@ final class PageCache {
         long from = position - position % FOLIO_BYTES_MAX;
         LinuxCalls.with(file, LinuxCalls.READ, (state, fd) ->
                 (int) Calls.FADVISE.invokeExact(state, fd, from, 0L, POSIX_FADV_DONTNEED));
+    }
+
+    /// Starts to read the page at `position`, and does not wait for it.
+    static void startRead(Path file, long position) {
+        try {
+            LinuxCalls.with(file, LinuxCalls.READ, (state, fd) ->
+                    (int) Calls.FADVISE.invokeExact(state, fd, position, 1L, POSIX_FADV_WILLNEED));
+        } catch (IOException _) {
+            // Whoever needs the page reads it then, and reports what is wrong.
+        }
     }
 
     /// Starts the writeback of the file's dirty pages, and does not wait for it.

@@ -211,7 +211,7 @@ public final class Shard {
     }
 
     /// @return null if the directory has none
-    Journal journal(LogDir directory) {
+    public Journal journal(LogDir directory) {
         return journals.apply(directory);
     }
 

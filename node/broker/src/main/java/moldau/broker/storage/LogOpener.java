@@ -223,8 +223,23 @@ public final class LogOpener {
                     namesInWork.remove(each.name());
                 }
             }
+            for (DataDirectory each : dirs.found()) flushRecovered(shard, each, opened, failed);
         } finally {
             for (Workbench bench : mine) if (bench != null) bench.close();
+        }
+    }
+
+    private void flushRecovered(Shard shard, DataDirectory directory, List<Opened> opened, List<Wanted> failed) {
+        List<Opened> here =
+                opened.stream().filter(each -> each.directory() == directory && each.log() != null).toList();
+        try {
+            RecoveredLogs.flush(here.stream().map(Opened::log).toList(), shard.journal(directory.disk().dir()),
+                    shard.clock().wallMs());
+        } catch (DiskFault fault) {
+            if (fault.kind() == DiskFault.Kind.FULL) return;
+            opened.removeAll(here);
+            here.forEach(each -> failed.add(each.wanted()));
+            failures.failed(directory, fault);
         }
     }
 

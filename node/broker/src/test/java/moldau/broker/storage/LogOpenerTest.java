@@ -137,6 +137,23 @@ class LogOpenerTest {
         }
     }
 
+    @Test
+    void aRecoveredLogOfAFlushedTopicIsDurableAndReadyForTheJournal() {
+        leave(A, TOPIC, 3);
+        var start = new Start();
+        start.shard.journals(new Journals(start.world, start.found, 300_000, (_, why) -> {
+            throw why;
+        })::of);
+        var flushed = LogSettings.DEFAULT.withFlush(Long.MAX_VALUE, Long.MAX_VALUE, LogSettings.Durability.FSYNC);
+        var tuning = new TopicTuning(flushed, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE);
+
+        Log log = start.open(new LogOpener.Wanted(NAME, TOPIC, id(A), wanted(NAME, TOPIC, id(A), true).facts(), tuning,
+                new AtomicBoolean())).log();
+
+        assertEquals(List.of(3L, 3L), List.of(log.endOffset(), log.recoveryPoint()));
+        assertEquals(0, log.bytesForJournal(start.world.clock().wallMs()));
+    }
+
     private Disk disk(LogDir dir) {
         host.disk(dir).createDirectory(Path.ROOT);
         return host.disk(dir);

@@ -59,7 +59,16 @@ public final class Replay {
                 pieces.computeIfAbsent(key.segment(), _ -> new ArrayList<>()).add(new Piece(position, bytes));
             }
         });
+        pieces.forEach(this::startRead);
         pieces.forEach(this::write);
+    }
+
+    /// A write into a page that is not cached reads it first. Otherwise thousands of segments would do so in a row.
+    private void startRead(Path segment, List<Piece> pieces) {
+        if (written.contains(segment)) return;
+        try (Disk.File file = disk.open(segment, Disk.Mode.READ)) {
+            file.startRead(pieces.getFirst().position);
+        }
     }
 
     private ByteBuffer read(Path path) {
