@@ -4,6 +4,7 @@ chart_values() {
   CHART=$(echo "$PACKAGES"/moldau-*-chart.tgz)
   refuse_values
   render_console
+  render_spread
   render_for_openshift
   render_hooks
   render_tables
@@ -53,6 +54,13 @@ END
     grep -qF -- "$line" "$WORK/rendered" || fail "the chart's output lacks $line"
   done
   step "the values of the console, sign-on and the audit log reach their resources"
+}
+
+render_spread() {
+  local render=(helm template moldau "$CHART" --show-only templates/statefulset.yaml)
+  [[ $("${render[@]}") == *'whenUnsatisfiable: DoNotSchedule'* ]] || fail "pods may share a machine by default"
+  [[ $("${render[@]}" --set whenUnevenlySpread=ScheduleAnyway) != *DoNotSchedule* ]] \
+    || fail "whenUnevenlySpread has no effect"
 }
 
 render_for_openshift() {

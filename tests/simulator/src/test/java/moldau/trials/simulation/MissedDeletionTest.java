@@ -101,4 +101,18 @@ class MissedDeletionTest extends ReplicasFixture {
         await(answer::isDone);
         assertEquals(Errors.NONE, errorOf(answer.join()));
     }
+
+    @Test
+    void aDeletionOfWholeSegmentsFreesFullDisks() {
+        create("file.delete.delay.ms=1000");
+        List<String> all = write(0, 200);
+        for (int id = 1; id <= 3; id++) fill(id);
+
+        var answer = post(1, request(190));
+        await(answer::isDone);
+
+        assertEquals(Errors.NONE, errorOf(answer.join()));
+        assertEquals(all.subList(190, 200), read(1, 190));
+        write(200, 210);
+    }
 }

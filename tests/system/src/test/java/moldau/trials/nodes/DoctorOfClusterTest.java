@@ -66,6 +66,26 @@ class DoctorOfClusterTest {
     }
 
     @Test
+    void oneOfThreeReplicasMayAcknowledgeAlone() throws Exception {
+        int controller = FreePort.next();
+        int[] ports = {FreePort.next(), FreePort.next(), FreePort.next()};
+        try (var _ = TestNode.controller(100, controller, dir.resolve("controller"), Map.of());
+                var _ = broker(1, controller, FreePort.next(), ports[0], ports[0]);
+                var _ = broker(2, controller, FreePort.next(), ports[1], ports[1]);
+                var _ = broker(3, controller, FreePort.next(), ports[2], ports[2]);
+                var admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + ports[0]))) {
+            admin.createTopics(List.of(new NewTopic("safe", 1, (short) 3),
+                    new NewTopic("lenient", 1, (short) 3).configs(Map.of("min.insync.replicas", "1")))).all().get();
+            NewLeaders.await(admin, "lenient", 1);
+
+            String said = moldau(Exit.OK, "127.0.0.1:" + ports[0], "doctor", "--timeout", "30");
+
+            assertTrue(said.replaceAll("\\s+", " ").contains(
+                    "A single replica may acknowledge writes, because min.insync.replicas is 1 for lenient."), said);
+        }
+    }
+
+    @Test
     void aGapFailsTheHealthCheckUntilItIsGivenUpWithAWarning() throws Exception {
         int controller = FreePort.next();
         int one = FreePort.next();
