@@ -53,6 +53,11 @@ final class Journaling {
         leaving.add(new Held(key, SegmentFiles.offset(key.segment().name(), SegmentFiles.LOG), true));
     }
 
+    /// The highest base offset for which an earlier life has left a key; -1 if it has left none.
+    long lastFoundBase() {
+        return leaving.stream().mapToLong(each -> each.base).max().orElse(-1);
+    }
+
     /// Goes on with the key that a clean stop has left for the active segment, all of which is durable.
     void resume(long base, int bytes) {
         if (leaving.size() != 1 || leaving.getFirst().base != base) return;

@@ -183,6 +183,12 @@ public final class Losses {
         if (lacksFlushed) note("it ends at offset " + log.endOffset() + ", and ended at " + hints.recoveryPoint());
     }
 
+    /// The checkpoints can be older than the last segment, and then say nothing of its loss.
+    void lacksLastSegment() {
+        if (!wasShort) note("its last segment is missing");
+        wasShort = true;
+    }
+
     /// The replica becomes the leader, so committed records that it has not got back by now are lost.
     public void leads() {
         report(log.endOffset(), formerEnd, "they were not on this disk, and new records get their offsets");
@@ -194,7 +200,7 @@ public final class Losses {
         return hasLostEnd;
     }
 
-    /// Whether the log was shorter at its opening than a checkpoint says, even if a crash explains that.
+    /// Whether the log was shorter at its opening than a checkpoint or a key says, even if a crash explains that.
     public boolean wasShort() {
         return wasShort;
     }

@@ -44,6 +44,8 @@ final class Opening {
     private final Offcuts offcuts;
     private final IndexCheck indexes;
     private final ResumePointCheck resumePoint;
+    /// Whether a key shows that the log has had a later segment than any that is there.
+    private boolean lacksLastSegment;
 
     /// What a cut would cost.
     ///
@@ -107,6 +109,7 @@ final class Opening {
         log.epochNote().opened(scene.names);
         log.losses().opened();
         log.losses().compareEnd(hints);
+        if (lacksLastSegment) log.losses().lacksLastSegment();
         log.durable().journaling().resume(segments.active().baseOffset, segments.active().size(bench));
         log.recovered(new Recovered(end.isClean(), end.scannedBytes, offcuts.bytes(), offcuts.segmentCount()));
         log.checkInvariants();
@@ -122,6 +125,8 @@ final class Opening {
             if (Key.of(file) instanceof Key key) log.durable().journaling().found(key);
             else scene.names.add(file.name());
         }
+        lacksLastSegment = log.durable().journaling().lastFoundBase()
+            > scene.names.stream().mapToLong(each -> SegmentFiles.offset(each, SegmentFiles.LOG)).max().orElse(-1);
         if (!hints.clean()) log.durable().removeKeys();
         long unfinishedFrom = Swaps.unfinishedFrom(scene.names);
         for (String name : List.copyOf(scene.names)) {

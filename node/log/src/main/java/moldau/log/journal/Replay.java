@@ -12,7 +12,7 @@ import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.SyncBatch;
 
-/// Writes the entries of a journal back into their segments, and then removes the journal and all keys. It runs under
+/// Writes the entries of a journal back into their segments, and then removes the journal and their keys. It runs under
 /// the directory's lock, before any log opens. Wherever a crash cuts it off, the next one has the same outcome.
 public final class Replay {
     private final Disk disk;
@@ -47,8 +47,10 @@ public final class Replay {
         List<Path> files = disk.list(log);
         for (Path file : files) {
             if (!(Key.of(file) instanceof Key key)) continue;
+            // The key of a missing segment stays, because it may be all that tells the log's opening of the loss.
+            if (!files.contains(key.segment())) continue;
             keyFiles.add(file);
-            if (files.contains(key.segment())) keys.put(key.id(), key);
+            keys.put(key.id(), key);
         }
     }
 

@@ -211,7 +211,11 @@ public final class LogComparison {
         }
 
         /// Whether a replica that can be elected is known to have every committed record.
+        ///
+        /// A replica cannot notice every loss at the end of its log. So where a write needs a second replica, and
+        /// nobody could use the partition without one, that one's log is awaited as a witness.
         private boolean hasWholeLog(ReplicaLogs logs) {
+            if (logs.byBroker().size() < Math.min(2, scene.minIsr(topic.name()))) return false;
             return !candidates(logs).where(each -> logs.isWhole(each)
                     && crashed.wasComplete(topic.id(), index, scene.image().broker(each))).isEmpty();
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimDisk;
+import moldau.log.journal.JournalFiles;
 import moldau.wire.message.ElectLeadersRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,37 @@ class ComparedElectionTest extends ReplicasFixture {
         }
         universe.run(600 * SECOND);
         start(1, 2);
+        universe.run(2 * SECOND);
+        assertEquals(all, read(partition().leader()));
+    }
+
+    @Test
+    void aReplicaThatLacksItsLastSegmentEndsNoWait() {
+        settings.put("replica.high.watermark.checkpoint.interval.ms", "3600000");
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        stop(3);
+        List<String> all = write(0, 20);
+        kill(1, 2);
+        disk(2).delete(files(2, ".log").getLast());
+        start(2, 3);
+        universe.run(900 * SECOND);
+        assertFalse(partition().hasLeader());
+        start(1);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aReplicaThatCannotKnowOfItsLossIsNotElectedAlone() {
+        settings.put("replica.high.watermark.checkpoint.interval.ms", "3600000");
+        create("min.insync.replicas=2", "moldau.durability=fsync");
+        List<String> all = write(0, 5);
+        kill(1, 2, 3);
+        JournalFiles.in(disk(2)).forEach(disk(2)::delete);
+        halve(2, files(2, ".log").getLast());
+        start(2);
+        universe.run(60 * SECOND);
+        assertFalse(partition().hasLeader());
+        start(3);
         universe.run(2 * SECOND);
         assertEquals(all, read(partition().leader()));
     }
