@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import moldau.client.common.config.ConfigException;
@@ -210,6 +211,36 @@ class BuildingTest {
             driver.createInputTopic("in", new StringSerializer(), new StringSerializer()).pipeInput("k", "v");
         }
         assertEquals(List.of("first", "second"), trace);
+    }
+
+    @Test
+    void aWrapperThatTheBuilderHasNotGotIsRefused() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in").to("out");
+        Properties settings = new Properties();
+        settings.put("processor.wrapper.class", Tracing.class);
+
+        var refusal = assertThrows(TopologyException.class, () -> new TopologyTestDriver(builder.build(), settings));
+
+        assertTrue(refusal.getMessage().contains("new TopologyConfig("), refusal.getMessage());
+    }
+
+    @Test
+    void generatedNamesAreRefusedAlsoIfOnlyTheApplicationForbidsThem() {
+        StreamsBuilder unnamed = new StreamsBuilder();
+        unnamed.stream("in", Consumed.with(Serdes.String(), Serdes.String())).groupByKey().count();
+        StreamsBuilder named = new StreamsBuilder();
+        named.stream("in", Consumed.with(Serdes.String(), Serdes.String())).groupByKey()
+                .count(Materialized.as("counts"));
+        Properties settings = new Properties();
+        settings.put(StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG, true);
+
+        var refusal = assertThrows(TopologyException.class, () -> new TopologyTestDriver(unnamed.build(), settings));
+
+        assertTrue(refusal.getMessage().contains("these names are generated"), refusal.getMessage());
+        try (var driver = new TopologyTestDriver(named.build(), settings)) {
+            assertEquals(Set.of("counts"), driver.getAllStateStores().keySet());
+        }
     }
 
     @Test

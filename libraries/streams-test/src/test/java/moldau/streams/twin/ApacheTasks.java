@@ -196,6 +196,12 @@ final class ApacheTasks implements AutoCloseable {
                 }
             }
             all.removeIf(each -> each.key() == null);
+            // Apache's buffer restores a key with the time of its first record, which is right only after compaction.
+            if (changelog.topic().contains("SUPPRESS")) {
+                Map<String, Long> last = new HashMap<>();
+                for (var each : all) last.put(TopicRecord.hex(each.key()), each.offset());
+                all.removeIf(each -> last.get(TopicRecord.hex(each.key())) != each.offset());
+            }
             return all;
         }
 

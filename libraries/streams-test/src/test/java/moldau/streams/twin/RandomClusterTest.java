@@ -14,22 +14,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.os.OsWorld;
+import moldau.broker.Node;
+import moldau.broker.config.NodeSettings;
 import moldau.streams.Topology;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.processor.TaskId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.function.BiFunction;
-import moldau.broker.Node;
-import moldau.broker.config.NodeSettings;
 
 /// Random programs on a node, with internal topics and three instances that restart, write what Apache Kafka Streams
 /// does: results, repartition topics and changelogs, with their partitions, times and headers.
@@ -201,6 +199,11 @@ class RandomClusterTest {
                 apaches.addAll(byTask.getLast());
             }
         }
+        // The other twins compare this changelog, by way of Versions.
+        Predicate<TopicRecord> isOfVersions = each -> each.topic().endsWith(RandomTopology.VERSIONS_CHANGELOG);
+        ours.removeIf(isOfVersions);
+        apaches.removeIf(isOfVersions);
+        byTask.forEach(each -> each.removeIf(isOfVersions));
         mustBeEqual(compared(apaches), compared(ours), () -> text + "\n" + history.byTask() + "\n" + topics);
         for (List<TopicRecord> each : byTask) mustBeInOrder(each, ours);
         recordsCompared.add(ours.size());

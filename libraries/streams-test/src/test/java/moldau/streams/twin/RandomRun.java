@@ -152,6 +152,9 @@ public final class RandomRun implements Function<Long, List<String>> {
             boolean isBuffer = topic.matches(".*(SUPPRESS|late).*");
             List<TestRecord<byte[], byte[]>> records = driver.createOutputTopic(topic,
                     new ByteArrayDeserializer(), new ByteArrayDeserializer()).readRecordsToList();
+            if (topic.endsWith(RandomTopology.VERSIONS_CHANGELOG)) {
+                records = Versions.of(records, RandomTopology.HISTORY_MS);
+            }
             if (isBuffer) {
                 records.sort(Comparator.comparing(record -> hex(record.key())));
             }

@@ -33,7 +33,7 @@ class RandomRunTest {
     private final Function<Long, List<String>> moldau;
 
     RandomRunTest() throws Exception {
-        moldau = Twin.of(RandomRun.class, RandomTopology.class, Remembering.class);
+        moldau = Twin.of(RandomRun.class, RandomTopology.class, Remembering.class, Versions.class);
     }
 
     @TestFactory

@@ -88,16 +88,17 @@ public final class RandomStore implements Function<Long, List<String>> {
                 now += random.nextInt(10) == 0 ? random.nextInt(150_000) : random.nextInt(8_000);
                 in.pipeInput("k", "v" + i, now);
             }
-            changelog(driver, "random-" + seed + "-s-changelog");
+            changelog(driver, "random-" + seed + "-s-changelog", kind);
         }
         return said;
     }
 
-    private void changelog(TopologyTestDriver driver, String topic) {
+    private void changelog(TopologyTestDriver driver, String topic, Kind kind) {
         if (!driver.producedTopicNames().contains(topic)) return;
         TestOutputTopic<byte[], byte[]> log = driver.createOutputTopic(
                 topic, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        for (TestRecord<byte[], byte[]> each : log.readRecordsToList()) {
+        List<TestRecord<byte[], byte[]>> records = log.readRecordsToList();
+        for (TestRecord<byte[], byte[]> each : kind == Kind.VERSIONS ? Versions.of(records, RETENTION_MS) : records) {
             said.add("log " + hex(each.key()) + " " + hex(each.value()) + " " + each.timestamp()
                     + " " + each.headers().toArray().length);
         }

@@ -29,7 +29,7 @@ class RandomStoreTest {
 
     private static void compare(long firstSeed, long endSeed) throws Exception {
         Function<Long, List<String>> apaches = new RandomStore();
-        Function<Long, List<String>> ours = Twin.of(RandomStore.class);
+        Function<Long, List<String>> ours = Twin.of(RandomStore.class, Versions.class);
         for (long seed = firstSeed; seed < endSeed; seed++) {
             List<String> expected = apaches.apply(seed);
             List<String> actual = ours.apply(seed);

@@ -38,6 +38,9 @@ import org.apache.kafka.streams.state.Stores;
 /// Keys and values are texts; a value begins with the letter of a key, so that new keys and foreign
 /// keys can be taken from it. Written for Apache Kafka Streams; its twin has the same text.
 final class RandomTopology {
+    static final long HISTORY_MS = 60;
+    static final String VERSIONS_CHANGELOG = "-store-u-changelog";
+
     private static final int VALUE_LENGTH_MAX = 30;
 
     private final Random random;
@@ -49,6 +52,7 @@ final class RandomTopology {
     private final List<KTable<Windowed<String>, String>> windowed = new ArrayList<>();
     private GlobalKTable<String, String> global;
     private int outputs;
+    private boolean emitsOnClose;
 
     /// @param text gets a line for each step
     RandomTopology(Random random, Properties settings, List<String> text) {
@@ -61,7 +65,7 @@ final class RandomTopology {
         streams.add(builder.stream("b"));
         tables.add(random.nextBoolean() ? builder.table("t") : builder.table("t", stored()));
         tables.add(hasHistory ? builder.table("u", Materialized.as(
-                Stores.persistentVersionedKeyValueStore("store-u", Duration.ofMillis(60))))
+                Stores.persistentVersionedKeyValueStore("store-u", Duration.ofMillis(HISTORY_MS))))
                 : builder.table("u"));
         int steps = 1 + random.nextInt(5);
         for (int i = 0; i < steps; i++) {
@@ -244,9 +248,15 @@ final class RandomTopology {
     }
 
     private EmitStrategy strategy() {
-        boolean closed = random.nextInt(3) == 0;
-        text.add(closed ? "  when closed" : "  with updates");
-        return closed ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
+        emitsOnClose = random.nextInt(3) == 0;
+        text.add(emitsOnClose ? "  when closed" : "  with updates");
+        return emitsOnClose ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
+    }
+
+    /// The store for the last [#strategy]. With the default retention, Apache's loses windows before it emits them.
+    private <S extends StateStore> Materialized<String, String, S> windowsStored() {
+        Materialized<String, String, S> options = stored();
+        return emitsOnClose ? options.withRetention(Duration.ofMinutes(1)) : options;
     }
 
     private void windows() {
@@ -255,27 +265,27 @@ final class RandomTopology {
                 text.add("tumbling windows");
                 yield grouped().windowedBy(TimeWindows.ofSizeAndGrace(
                         between(5, 30), between(0, 20))).emitStrategy(strategy())
-                        .reduce(RandomTopology::added, stored());
+                        .reduce(RandomTopology::added, windowsStored());
             }
             case 1 -> {
                 text.add("hopping windows");
                 yield grouped().windowedBy(TimeWindows.ofSizeAndGrace(
                         Duration.ofMillis(20), between(0, 20)).advanceBy(between(3, 20)))
                         .emitStrategy(strategy()).aggregate(() -> "0",
-                                (k, v, sum) -> added(sum, v), stored());
+                                (k, v, sum) -> added(sum, v), windowsStored());
             }
             case 2 -> {
                 text.add("sliding windows");
                 yield grouped().windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(
                         between(1, 20), between(0, 20))).emitStrategy(strategy())
-                        .aggregate(() -> "0", (k, v, sum) -> added(sum, v), stored());
+                        .aggregate(() -> "0", (k, v, sum) -> added(sum, v), windowsStored());
             }
             case 3 -> {
                 text.add("sessions");
                 yield grouped().windowedBy(SessionWindows.ofInactivityGapAndGrace(
                         between(1, 20), between(0, 20))).emitStrategy(strategy())
                         .aggregate(() -> "0", (k, v, sum) -> added(sum, v),
-                                (k, one, two) -> cut(one + "|" + two), stored());
+                                (k, one, two) -> cut(one + "|" + two), windowsStored());
             }
             case 4 -> {
                 text.add("reduced sessions");

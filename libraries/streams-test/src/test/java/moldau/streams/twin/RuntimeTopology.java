@@ -82,7 +82,7 @@ final class RuntimeTopology {
             case WINDOWS -> flat(windowed(window, grace).aggregate(() -> NOTHING, RuntimeTopology::appended));
             case SUPPRESSED -> flat(windowed(window, grace).aggregate(() -> NOTHING, RuntimeTopology::appended)
                     .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())));
-            // With the default retention, both libraries may drop a window from the store before they emit it.
+            // With the default retention, Apache's library may drop a window from the store before it emits it.
             case CLOSED_WINDOWS -> flat(windowed(window, grace).emitStrategy(EmitStrategy.onWindowClose())
                     .aggregate(() -> NOTHING, RuntimeTopology::appended,
                             Materialized.<String, String, WindowStore<Bytes, byte[]>>with(null, null)

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("libraries")
 class RollingTopologyTest {
 
-    private static KafkaStreams start(Lab lab, boolean isLarger) throws InterruptedException {
+    private static KafkaStreams start(Lab lab, boolean isLarger, boolean getsTasks) throws InterruptedException {
         var builder = new StreamsBuilder();
         var input = builder.<String, String>stream("in");
         input.groupByKey().count(Materialized.as("counts"));
@@ -31,9 +31,12 @@ class RollingTopologyTest {
         Properties settings = lab.settings("rolled", "larger-" + isLarger);
         settings.putAll(Map.of("num.standby.replicas", "1", "moldau.handover.timeout.ms", "2000"));
         KafkaStreams streams = Tables.started(builder.build(), settings);
-        Lab.until("it runs a task", () -> streams.state() == KafkaStreams.State.RUNNING
-                && !streams.metadataForLocalThreads().iterator().next().activeTasks().isEmpty());
+        Lab.until("it runs", () -> streams.state() == KafkaStreams.State.RUNNING && runsTasks(streams) == getsTasks);
         return streams;
+    }
+
+    private static boolean runsTasks(KafkaStreams streams) {
+        return !streams.metadataForLocalThreads().iterator().next().activeTasks().isEmpty();
     }
 
     private static void process(Lab lab, int from, int to) throws InterruptedException {
@@ -50,8 +53,9 @@ class RollingTopologyTest {
         try (Lab lab = Lab.ours(home)) {
             lab.create("in", 4);
             lab.create("more", 4);
-            try (KafkaStreams older = start(lab, !grows); KafkaStreams newer = start(lab, grows)) {
+            try (KafkaStreams older = start(lab, !grows, true); KafkaStreams newer = start(lab, grows, grows)) {
                 process(lab, 0, 40);
+                assertEquals(grows, runsTasks(newer), "tasks go only where all of their stores are");
                 assertTrue(older.close(Lab.PATIENCE));
                 process(lab, 40, 80);
                 Lab.until("all is counted", () -> Tables.rows(newer, "counts") instanceof Map<?, ?> rows

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
+import moldau.client.Event;
+import moldau.client.Producer;
 import moldau.client.common.config.ConfigException;
+import moldau.client.engine.producer.Murmur2;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.Topology;
@@ -122,6 +125,42 @@ class ShownStoresTest {
         }
     }
 
+    @Test
+    void aKeyIsFoundInWhicheverPartitionItsProducerHasChosen() throws Exception {
+        int[] ports = {FreePort.next(), FreePort.next()};
+        for (int i = 0; i < 12; i++) writeBeside("k" + i, 1 + i % 3);
+        try (KafkaStreams one = instance("one", ports[0]); KafkaStreams two = instance("two", ports[1])) {
+            lab.read("out", 12);
+            Lab.until("shared", () -> hasTasks(one, 2, 0) && hasTasks(two, 2, 0));
+
+            for (int port : ports) {
+                for (int i = 0; i < 12; i++) {
+                    assertEquals("{\"key\":\"k" + i + "\",\"value\":1,\"timestamp\":100}",
+                            answer(port, "/stores/counts/k" + i).body());
+                    assertEquals(1, rows(answer(port, "/stores/windows/k" + i)));
+                }
+                assertEquals(404, answer(port, "/stores/counts/k12").statusCode());
+            }
+            var answer = http.send(HttpRequest.newBuilder(
+                    URI.create("http://127.0.0.1:" + ports[0] + "/stores/counts/k0"))
+                    .header("Accept", "text/event-stream").build(), HttpResponse.BodyHandlers.ofInputStream());
+            try (var lines = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
+                assertEquals("{\"key\":\"k0\",\"value\":1,\"timestamp\":100}", next(lines));
+                writeBeside("k0", 1);
+                assertEquals("{\"key\":\"k0\",\"value\":2,\"timestamp\":100}", next(lines));
+            }
+        }
+    }
+
+    /// Writes a key so many partitions beyond the one that Java's producers choose.
+    private void writeBeside(String key, int partitions) {
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        try (var producer = Producer.open(Map.of("bootstrap.servers", lab.address()))) {
+            producer.send(new Event("in", (Murmur2.partition(bytes, 4) + partitions) % 4, 100, bytes, bytes, List.of()))
+                    .join();
+        }
+    }
+
     private static boolean hasTasks(KafkaStreams streams, int active, int standby) {
         return streams.metadataForLocalThreads().stream()
                 .anyMatch(each -> each.activeTasks().size() == active && each.standbyTasks().size() == standby);
@@ -154,6 +193,7 @@ class ShownStoresTest {
             Lab.until("shared", () -> hasTasks(one, 2, 0) && hasTasks(two, 2, 0));
             List<Integer> whileRestoring = List.of(
                     get(ports[0], "/stores/counts").statusCode(), get(ports[1], "/stores/counts").statusCode());
+            int ofMissingKey = get(ports[0], "/stores/counts/k10").statusCode();
             two.resume();
             Lab.until("restored", () -> rows(get(ports[0], "/stores/counts")) == 10);
             List<Integer> ofKeys = new ArrayList<>();
@@ -161,6 +201,7 @@ class ShownStoresTest {
                 ofKeys.add(answer(ports[0], "/stores/counts/k" + i + "?stale=true").statusCode());
             }
             assertAll(() -> assertEquals(List.of(503, 503), whileRestoring),
+                    () -> assertEquals(503, ofMissingKey),
                     () -> assertEquals(Collections.nCopies(10, 200), ofKeys),
                     () -> assertEquals(404, answer(ports[0], "/stores/counts/k10?stale=true").statusCode()));
         }

@@ -3,17 +3,19 @@ package moldau.trials.streams;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import moldau.client.engine.admin.ClusterAdmin;
+import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serdes;
 import moldau.client.common.serialization.StringDeserializer;
 import moldau.client.common.serialization.StringSerializer;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.parallel.ParallelConsumer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
@@ -116,14 +118,20 @@ class TruncatedLogsTest {
     }
 
     @Test
-    void runningTasksKeepTheOnlyCompleteCopy() throws Exception {
+    void runningTasksWriteTheirStoresToTheirChangelogsAgain() throws Exception {
         write("busy", "new", "newer");
         awaitCommit("busy", 4);
 
         awaitKeys(busy, "kept", "lost", "new", "newer");
-        busy.close();
-        awaitKeys(table("busy"), "kept", "lost", "new", "newer");
         awaitKeys(idle, "kept", "lost");
+        awaitLogged("busy-rows-changelog", "lost");
+        awaitLogged("idle-rows-changelog", "lost");
+        for (KafkaStreams each : List.of(busy, idle)) {
+            each.close();
+            each.cleanUp();
+        }
+        awaitKeys(table("busy"), "kept", "lost", "new", "newer");
+        awaitKeys(table("idle"), "kept", "lost");
     }
 
     @Test
@@ -154,6 +162,16 @@ class TruncatedLogsTest {
         for (String each : List.of("input", "stopped", "idle", "busy", "intact")) {
             write(each, key);
             awaitCommit(each, end);
+        }
+    }
+
+    private static void awaitLogged(String changelog, String key) throws InterruptedException {
+        try (var consumer = Consumer.open(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            var partitions = List.of(new TopicPartition(changelog, 0));
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            Lab.until(key + " in " + changelog, () -> consumer.poll(Duration.ofMillis(50)).stream()
+                    .anyMatch(each -> key.equals(Lab.text(each.key()))));
         }
     }
 

@@ -175,6 +175,7 @@ public final class InnerClients {
         Map<String, Object> settings = config.getMainConsumerConfigs(applicationId(), clientId, number);
         settings.values().removeIf(Objects::isNull);
         settings.putIfAbsent("heartbeat.interval.ms", HEARTBEAT_MS);
+        readCommittedByDefault(settings);
         buffers.limitConsumer(settings);
         return settings;
     }
@@ -191,8 +192,15 @@ public final class InnerClients {
             settings.put("max.poll.records", READER_POLL_RECORDS);
         }
         settings.put("auto.offset.reset", "earliest");
+        readCommittedByDefault(settings);
         buffers.limitConsumer(settings);
         return new Given(settings);
+    }
+
+    /// Records of aborted transactions never happened, with either guarantee. It is said here, because a supplier's
+    /// consumer may have another default.
+    private static void readCommittedByDefault(Map<String, Object> settings) {
+        settings.putIfAbsent("isolation.level", "read_committed");
     }
 
     private boolean isGiven(String key, String... prefixes) {

@@ -5,6 +5,9 @@ import moldau.streams.processor.api.ProcessorContext;
 
 /// Tracks up to which time final window results have been emitted. That time is committed with the offsets, so that no
 /// result is emitted twice after a restart.
+///
+/// A store expires windows only when it is written to. So an operator emits what a record closes before it stores
+/// anything of that record, and no window leaves the store with its result.
 final class ClosedWindows {
     static final long NEVER = -1;
     private final ProcessorContext<?, ?> context;
@@ -30,6 +33,7 @@ final class ClosedWindows {
         this.advanceMs = advanceMs;
         this.intervalMs = EmitInterval.WINDOWS.ms(context.appConfigs());
         this.lastCloseTime = ((NodeContext) context).notedTime(storeName);
+        ((NodeContext) context).defersResults();
     }
 
     /// Whether to scan the store for closed windows now. Called for each record, it returns true at most once per emit
@@ -45,8 +49,8 @@ final class ClosedWindows {
         return lastCloseTime == NEVER || lastCloseTime < closeTime;
     }
 
-    /// Whether a closed window may leave the store before the interval is over. An application that catches up passes
-    /// through hours of stream time in one interval.
+    /// Whether storing the record may expire a window that is not emitted yet. An application that catches up passes
+    /// through hours of stream time in one interval. Half of the spare retention is a margin for coarser custom stores.
     private boolean mayExpire(long closeTime) {
         return closeTime > lastCloseTime && closeTime - spareMs / 2 > lastCloseTime
                 && Math.floorDiv(closeTime - sizeMs, advanceMs) > Math.floorDiv(lastCloseTime - sizeMs, advanceMs);
@@ -55,6 +59,12 @@ final class ClosedWindows {
     /// Returns the time up to which final results have been emitted, or [#NEVER].
     long last() {
         return lastCloseTime;
+    }
+
+    /// The end time before which windows have been emitted and have left the store. A store on disk shows them again
+    /// after a restart, until its first write.
+    long goneBefore() {
+        return lastCloseTime - spareMs;
     }
 
     void emittedUntil(long closeTime) {

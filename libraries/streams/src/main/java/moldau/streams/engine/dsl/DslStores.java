@@ -5,6 +5,7 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.DslStoreFormat;
 import moldau.streams.engine.store.StoreBuild;
+import moldau.streams.engine.store.Supplied;
 import moldau.streams.kstream.EmitStrategy;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.processor.StateStore;
@@ -30,11 +31,15 @@ final class DslStores {
     /// @param sizeMs from the start of a window to its end
     /// @param neededMs how long a window may still change or be read
     record Windowing(long sizeMs, long neededMs, boolean isSliding, EmitStrategy emitStrategy) {
-        /// Whether the store may have a cache. Emit-on-close disables it, except for tumbling and hopping windows:
-        /// their cached results can still be found when stream time jumps past the store's retention.
+        /// Whether a window can end at any time, so that each record may close one.
+        private boolean closesAnyTime() {
+            return emitStrategy.type() == EmitStrategy.StrategyType.ON_WINDOW_CLOSE && (sizeMs == 0 || isSliding);
+        }
+
+        /// Whether the store may have a cache. A search for closed windows reads all of the cache, which is too slow
+        /// for each record.
         private boolean caches() {
-            return emitStrategy.type() != EmitStrategy.StrategyType.ON_WINDOW_CLOSE
-                    || sizeMs > 0 && !isSliding;
+            return !closesAnyTime();
         }
     }
 
@@ -75,6 +80,8 @@ final class DslStores {
                         Duration.ofMillis(retentionMs), Duration.ofMillis(windowing.sizeMs), false,
                         windowing.emitStrategy, windowing.isSliding, settings.format()));
             }
+            // A record at the very end of the grace period reads a window that is exactly as old as the retention.
+            if (windowing.closesAnyTime()) supplier = Supplied.showingLast(supplier);
             return StoreBuild.searchableByTime(hasHeaders(supplier, settings)
                     ? Stores.timestampedWindowStoreWithHeadersBuilder(
                             supplier, keySerde, valueSerde)
@@ -96,6 +103,8 @@ final class DslStores {
                         settings.format() == DslStoreFormat.HEADERS
                                 ? DslStoreFormat.HEADERS : DslStoreFormat.PLAIN));
             }
+            // A session that is exactly as old as the gap and the grace period is still open.
+            if (windowing.closesAnyTime()) supplier = Supplied.showingLast(supplier);
             return hasHeaders(supplier, settings)
                     ? Stores.sessionStoreWithHeadersBuilder(supplier, keySerde, valueSerde)
                     : Stores.sessionStoreBuilder(supplier, keySerde, valueSerde);

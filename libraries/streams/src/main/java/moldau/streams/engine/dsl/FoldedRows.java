@@ -1,6 +1,7 @@
 package moldau.streams.engine.dsl;
 
 import java.util.Set;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorContext;
@@ -62,7 +63,7 @@ final class FoldedRows<K, V, A> implements Rows<K, A>, ProcessorSupplier<K, V, K
         public void process(Record<K, V> record) {
             K key = record.key();
             if (key == null || record.value() == null) {
-                task.dropped();
+                task.dropped(Drop.INCOMPLETE);
                 return;
             }
             ValueAndTimestamp<A> row = rows.get(key);

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Set;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.api.Processor;
@@ -54,7 +55,7 @@ record ForeignUpdate<KO, VO, K>(
         @Override
         public void process(Record<KO, Change<VO>> record) {
             if (record.key() == null || isVersioned && !record.value().isLatest()) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(record.key() == null ? Drop.INCOMPLETE : Drop.SUPERSEDED);
                 return;
             }
             Bytes prefix = typed.prefix(topics, record.headers(), record.key());

@@ -99,6 +99,7 @@ final class Graph {
         copartitions.clear();
         draft.checkCopartitions();
         if (settings().wantsExplicitNames()) names.refuseGenerated();
+        draft.checksNamesBy(names::refuseGenerated);
     }
 
     private void keepNullKeysWhereWanted() {

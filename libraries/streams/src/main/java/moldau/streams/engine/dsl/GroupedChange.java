@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import moldau.streams.KeyValue;
 import moldau.streams.StreamsConfig;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.kstream.KeyValueMapper;
@@ -52,7 +53,7 @@ record GroupedChange<K, V, KR, VR>(
             }
             Change<V> change = record.value();
             if (isVersioned && !change.isLatest()) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.SUPERSEDED);
                 return;
             }
             KeyValue<? extends KR, ? extends VR> newRow = row(record.key(), change.newValue());

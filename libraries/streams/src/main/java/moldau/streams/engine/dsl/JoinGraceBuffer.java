@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -11,6 +12,7 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreContext;
+import moldau.streams.engine.store.StoreRewrite;
 import moldau.streams.engine.task.RecordOrigin;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
@@ -18,7 +20,7 @@ import moldau.streams.processor.api.Record;
 
 /// Buffers the stream records of a stream-table join during its grace period. They are kept in memory, and in a
 /// changelog with the key `i8 0, i64 time, key, i32 number`. The number distinguishes records with equal key and time.
-final class JoinGraceBuffer<K, V> implements StateStore, RestoresRecords {
+final class JoinGraceBuffer<K, V> implements StateStore, RestoresRecords, StoreRewrite.Source {
     /// The position of the record's key within the changelog key.
     private static final int KEY = 1 + Long.BYTES;
 
@@ -58,10 +60,18 @@ final class JoinGraceBuffer<K, V> implements StateStore, RestoresRecords {
                 .put((byte) 0).putLong(record.timestamp()).put(key).putInt(number++).array());
         BufferedUpdate waiting = new BufferedUpdate(origin, null, null, value);
         records.put(place, waiting);
-        if (logging) {
-            context.log(name, place.get(), waiting.bytes(0), context.timestamp(),
-                    new RecordHeaders());
-        }
+        if (logging) log(place, waiting);
+    }
+
+    private void log(Bytes place, BufferedUpdate waiting) {
+        context.log(name, place.get(), waiting.bytes(0), context.timestamp(), new RecordHeaders());
+    }
+
+    @Override
+    public StoreRewrite rewrite() {
+        return new StoreRewrite(List.copyOf(records.keySet()).iterator(), place -> {
+            if (records.get(place) instanceof BufferedUpdate waiting) log(place, waiting);
+        }, key -> !records.containsKey(Bytes.wrap(key)), () -> { });
     }
 
     /// Removes all records with timestamps up to `time`, oldest first, and passes them to `taker`.

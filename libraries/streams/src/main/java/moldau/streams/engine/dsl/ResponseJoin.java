@@ -3,6 +3,7 @@ package moldau.streams.engine.dsl;
 import java.util.Arrays;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.ValueJoiner;
 import moldau.streams.processor.api.Processor;
@@ -48,7 +49,7 @@ record ResponseJoin<K, V, VO, VR>(
             byte[] hash = value == null ? null
                     : Murmur3.hash(values.serialize(topics.hashedValues(), record.headers(), value));
             if (!Arrays.equals(hash, record.value().hash())) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.SUPERSEDED);
                 return;
             }
             VO foreign = record.value().value();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import moldau.streams.KeyValue;
 import moldau.streams.engine.store.Times;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.Merger;
 import moldau.streams.kstream.SessionWindows;
@@ -124,18 +125,21 @@ final class SessionFoldedRows<K, V, A>
         public void process(Record<K, V> record) {
             K key = record.key();
             if (key == null) {
-                task.dropped();
+                task.dropped(Drop.INCOMPLETE);
                 return;
             }
             long timestamp = record.timestamp();
             streamTime = Math.max(streamTime, timestamp);
             long closeTime = streamTime - Times.sum(windows.gracePeriodMs(), windows.inactivityGap());
+            emitClosed(record, closeTime);
+            long earliestEnd = timestamp - windows.inactivityGap();
+            if (closing != null) earliestEnd = Math.max(earliestEnd, closing.goneBefore());
             List<KeyValue<Windowed<K>, A>> joined = new ArrayList<>();
             long start = timestamp;
             long end = timestamp;
             A result = fold.initial();
-            try (KeyValueIterator<Windowed<K>, A> found = rows.around(key,
-                    timestamp - windows.inactivityGap(), Times.sum(timestamp, windows.inactivityGap()))) {
+            try (KeyValueIterator<Windowed<K>, A> found =
+                    rows.around(key, earliestEnd, Times.sum(timestamp, windows.inactivityGap()))) {
                 while (found.hasNext()) {
                     KeyValue<Windowed<K>, A> session = found.next();
                     joined.add(session);
@@ -146,7 +150,7 @@ final class SessionFoldedRows<K, V, A>
                 }
             }
             if (end < closeTime) {
-                task.dropped();
+                task.dropped(Drop.LATE);
             } else {
                 if (start != timestamp || end != timestamp) {
                     joined.forEach(session -> put(session.key, new Change<>(null, session.value)));
@@ -154,7 +158,6 @@ final class SessionFoldedRows<K, V, A>
                 put(new Windowed<>(key, new SessionWindow(start, end)),
                         new Change<>(fold.add(key, record.value(), result), null));
             }
-            emitClosed(record, closeTime);
         }
 
         private void put(Windowed<K> session, Change<A> change) {

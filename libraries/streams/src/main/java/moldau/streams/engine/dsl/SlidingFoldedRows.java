@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import moldau.streams.KeyValue;
 import moldau.streams.engine.store.Times;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.SlidingWindows;
 import moldau.streams.kstream.Window;
@@ -99,21 +100,21 @@ final class SlidingFoldedRows<K, V, A>
         @Override
         public void process(Record<K, V> record) {
             if (record.key() == null || record.value() == null) {
-                task.dropped();
+                task.dropped(Drop.INCOMPLETE);
                 return;
             }
             streamTime = Math.max(streamTime, record.timestamp());
             long closeTime = streamTime - windows.gracePeriodMs();
             if (end(record.timestamp()) < closeTime) {
-                task.dropped();
+                task.dropped(Drop.LATE);
                 return;
             }
             if (record.timestamp() < difference) {
                 addEarly(record, closeTime);
                 return;
             }
-            add(record, closeTime);
             results.emitClosed(record, closeTime, difference, true);
+            add(record, closeTime);
         }
 
         private void add(Record<K, V> record, long closeTime) {
@@ -216,7 +217,7 @@ final class SlidingFoldedRows<K, V, A>
         private void update(
                 Record<K, V> record, Window window, ValueAndTimestamp<A> row, long closeTime) {
             if (window.end() < closeTime) {
-                task.dropped();
+                task.dropped(Drop.LATE);
                 return;
             }
             A oldResult = row == null ? fold.initial() : row.value();

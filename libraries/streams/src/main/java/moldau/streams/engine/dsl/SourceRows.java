@@ -1,6 +1,7 @@
 package moldau.streams.engine.dsl;
 
 import java.util.Set;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorContext;
@@ -71,7 +72,7 @@ final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, C
         @Override
         public void process(Record<K, V> record) {
             if (record.key() == null) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.INCOMPLETE);
                 return;
             }
             next.forward(record.withValue(new Change<>(record.value(), null)));
@@ -94,7 +95,7 @@ final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, C
         @Override
         public void process(Record<K, V> record) {
             if (record.key() == null) {
-                task.dropped();
+                task.dropped(Drop.INCOMPLETE);
                 return;
             }
             ValueAndTimestamp<V> old = sendsOldValues ? rows.get(record.key()) : null;

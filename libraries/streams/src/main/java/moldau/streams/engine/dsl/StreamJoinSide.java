@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import moldau.streams.KeyValue;
 import moldau.streams.engine.store.Times;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.JoinWindows;
 import moldau.streams.kstream.ValueJoinerWithKey;
@@ -63,6 +64,7 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
             intervalMs = EmitInterval.OUTER_JOINS.ms(context.appConfigs());
             others = context.getStateStore(otherStore.name());
             unmatched = unmatchedStore == null ? null : context.getStateStore(unmatchedStore.name());
+            if (unmatched != null) task.defersResults();
         }
 
         @Override
@@ -74,7 +76,7 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
                 return;
             }
             if (record.key() == null || record.value() == null) {
-                task.dropped();
+                task.dropped(Drop.INCOMPLETE);
                 return;
             }
             if (unmatched != null && timestamp == time.stream) {

@@ -3,6 +3,7 @@ package moldau.streams.engine.dsl;
 import java.util.Set;
 import moldau.streams.KeyValue;
 import moldau.streams.engine.store.Times;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.JoinWindows;
 import moldau.streams.kstream.ValueJoinerWithKey;
@@ -48,7 +49,7 @@ record StreamSelfJoin<K, V, VOut>(
         @Override
         public void process(Record<K, V> record) {
             if (record.key() == null || record.value() == null) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.INCOMPLETE);
                 return;
             }
             long timestamp = record.timestamp();

@@ -6,6 +6,7 @@ import java.util.Set;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.engine.store.Changelog;
 import moldau.streams.engine.store.StoreBuild;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.engine.task.RecordOrigin;
 import moldau.streams.engine.topology.TopologyDraft;
@@ -113,13 +114,14 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
             next = context;
             table = rows.open(context);
             buffer = waiting == null ? null : context.getStateStore(waiting.store.name());
+            if (buffer != null) ((NodeContext) context).defersResults();
         }
 
         @Override
         public void process(Record<K, V> record) {
             KT key = record.value() == null ? null : mapper.apply(record.key(), record.value());
             if (record.value() == null || key == null && !isLeft) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.INCOMPLETE);
                 return;
             }
             if (buffer == null) {

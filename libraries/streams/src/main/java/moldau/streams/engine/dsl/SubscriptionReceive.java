@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.util.Set;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorContext;
@@ -42,7 +43,7 @@ record SubscriptionReceive<KO, K>(String topic, SubscriptionKeys<KO, K> keys, Ds
             KO foreignKey = record.key();
             Subscription<K> reference = record.value();
             if (foreignKey == null && reference.kind() != Subscription.Kind.KEEP_AND_ANSWER) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.INCOMPLETE);
                 return;
             }
             if (foreignKey != null) {

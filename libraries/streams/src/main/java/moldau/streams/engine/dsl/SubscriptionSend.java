@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.function.BiFunction;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorContext;
@@ -50,7 +51,7 @@ record SubscriptionSend<K, V, KO>(
         public void process(Record<K, Change<V>> record) {
             Change<V> change = record.value();
             if (isVersioned && !change.isLatest()) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.SUPERSEDED);
                 return;
             }
             if (change.newValue() == null && change.oldValue() == null) {
@@ -80,7 +81,7 @@ record SubscriptionSend<K, V, KO>(
         private void sendInner(Record<K, Change<V>> record, KO oldKey, KO newKey) {
             if (newKey == null) {
                 if (record.value().newValue() != null) {
-                    ((NodeContext) next).dropped();
+                    ((NodeContext) next).dropped(Drop.INCOMPLETE);
                 }
                 if (oldKey != null) {
                     send(record, oldKey, Subscription.Kind.FORGET_AND_ANSWER);

@@ -3,6 +3,7 @@ package moldau.streams.engine.dsl;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,13 +16,14 @@ import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
 import moldau.streams.engine.store.StoreContext;
+import moldau.streams.engine.store.StoreRewrite;
 import moldau.streams.engine.task.RecordOrigin;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 
 /// The in-memory buffer of `suppress()`. It holds one update for each key, ordered by the time with which the key was
 /// first buffered. Its changes are written to the changelog at each commit.
-final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
+final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords, StoreRewrite.Source {
     /// Receives an update that is evicted from the buffer.
     interface Taker<K, V> {
         void take(K key, Change<V> change, RecordOrigin origin);
@@ -208,18 +210,21 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     }
 
     @Override
+    public StoreRewrite rewrite() {
+        return new StoreRewrite(List.copyOf(slots.keySet()).iterator(), changed::add,
+                key -> !slots.containsKey(Bytes.wrap(key)), () -> { });
+    }
+
+    @Override
     public void restore(byte[] key, byte[] value, long timestampMs, Headers headers) {
         Bytes keyBytes = Bytes.wrap(key);
         Slot slot = slots.get(keyBytes);
-        if (value == null) {
-            if (slot != null) {
-                remove(slot);
-            }
-            return;
-        }
+        // The key may have been emitted and buffered again between two commits, with a later time.
+        if (slot != null) remove(slot);
+        if (value == null) return;
         ByteBuffer bytes = ByteBuffer.wrap(value);
         BufferedUpdate update = BufferedUpdate.read(bytes);
-        put(slot != null ? slot : new Slot(bytes.getLong(), keyBytes), update);
+        put(new Slot(bytes.getLong(), keyBytes), update);
     }
 
     @Override

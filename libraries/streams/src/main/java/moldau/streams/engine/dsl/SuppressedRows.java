@@ -176,6 +176,7 @@ final class SuppressedRows<K, V>
         public void init(ProcessorContext<K, Change<V>> context) {
             next = context;
             task = (NodeContext) context;
+            task.defersResults();
             buffer = context.getStateStore(storeName);
         }
 

@@ -1,5 +1,6 @@
 package moldau.streams.engine.dsl;
 
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorContext;
@@ -52,12 +53,12 @@ final class TableJoinSide<K, V, VO, VR>
         public void process(Record<K, Change<V>> record) {
             Change<V> change = record.value();
             if (record.key() == null) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.INCOMPLETE);
                 return;
             }
             // Out-of-order updates of a versioned table are dropped, because only a row's latest version is joined.
             if (isVersioned && !change.isLatest()) {
-                ((NodeContext) next).dropped();
+                ((NodeContext) next).dropped(Drop.SUPERSEDED);
                 return;
             }
             ValueAndTimestamp<VO> found = other.get(record.key());

@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.util.Map;
 import java.util.Set;
+import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.kstream.TimeWindows;
 import moldau.streams.kstream.Window;
@@ -83,12 +84,13 @@ final class WindowFoldedRows<K, V, A>
         @Override
         public void process(Record<K, V> record) {
             if (record.key() == null) {
-                task.dropped();
+                task.dropped(Drop.INCOMPLETE);
                 return;
             }
             long timestamp = record.timestamp();
             streamTime = Math.max(streamTime, timestamp);
             long closeTime = streamTime - windows.gracePeriodMs();
+            results.emitClosed(record, closeTime, windows.size(), false);
             if (windows instanceof TimeWindows aligned) {
                 for (long start = aligned.firstStart(timestamp); start >= 0 && start <= timestamp;
                         start += aligned.advanceMs) {
@@ -100,12 +102,11 @@ final class WindowFoldedRows<K, V, A>
                     add(record, each.getValue(), closeTime);
                 }
             }
-            results.emitClosed(record, closeTime, windows.size(), false);
         }
 
         private void add(Record<K, V> record, Window window, long closeTime) {
             if (window.end() <= closeTime) {
-                task.dropped();
+                task.dropped(Drop.LATE);
                 return;
             }
             ValueAndTimestamp<A> row = rows.get(record.key(), window.start());

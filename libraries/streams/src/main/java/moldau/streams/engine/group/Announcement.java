@@ -19,7 +19,7 @@ import moldau.streams.processor.TaskId;
 ///     means the address from which the instance connects to the brokers
 /// @param certificate the fingerprint of the instance's TLS certificate for snapshots; empty if it has none
 public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<TaskId> coming, String snapshots,
-        String certificate) {
+        String certificate, StoreNames stores) {
     /// The value for members that send no announcement: Kafka Streams, and Moldau's first release.
     static final Announcement NONE = new Announcement(Mood.UNTOLD, Set.of(), Set.of(), "", "");
 
@@ -28,6 +28,7 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<Ta
     private static final String HAD = PREFIX + "had";
     private static final String READY = PREFIX + "ready";
     private static final String COMING = PREFIX + "coming";
+    private static final String STORES = PREFIX + "stores";
     /// These tags differ from `moldau.snapshots` and `moldau.key`, which instances without snapshot TLS use. The two
     /// kinds therefore never connect to each other, and restore from changelogs instead.
     private static final String SNAPSHOTS = PREFIX + "tls.address";
@@ -42,14 +43,14 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<Ta
         LEAVING
     }
 
-    /// Creates the announcement of an instance that has no incoming tasks.
+    /// Creates the announcement of an instance that has no incoming tasks, and does not name its stores.
     public Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, String snapshots, String certificate) {
-        this(mood, had, ready, Set.of(), snapshots, certificate);
+        this(mood, had, ready, Set.of(), snapshots, certificate, StoreNames.UNTOLD);
     }
 
     public Map<String, String> tags() {
         Map<String, String> tags = new TreeMap<>(Map.of(MOOD, mood.name(), HAD, text(had), READY, text(ready),
-                COMING, text(coming), SNAPSHOTS, snapshots, CERTIFICATE, certificate));
+                COMING, text(coming), SNAPSHOTS, snapshots, CERTIFICATE, certificate, STORES, stores.text()));
         tags.values().removeIf(String::isEmpty);
         return tags;
     }
@@ -61,7 +62,7 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<Ta
         for (Mood each : Mood.values()) if (each.name().equals(tags.get(MOOD))) mood = each;
         return new Announcement(mood, tasks(tags.getOrDefault(HAD, "")), tasks(tags.getOrDefault(READY, "")),
                 tasks(tags.getOrDefault(COMING, "")), tags.getOrDefault(SNAPSHOTS, ""),
-                tags.getOrDefault(CERTIFICATE, ""));
+                tags.getOrDefault(CERTIFICATE, ""), StoreNames.parse(tags.getOrDefault(STORES, "")));
     }
 
     public static String text(Set<TaskId> tasks) {

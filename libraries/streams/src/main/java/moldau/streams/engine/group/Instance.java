@@ -79,6 +79,11 @@ final class Instance {
         return most;
     }
 
+    /// The same for all its threads.
+    StoreNames stores() {
+        return members.getFirst().announcement().stores();
+    }
+
     boolean has(TaskId task) {
         return active.contains(task) || standby.contains(task);
     }

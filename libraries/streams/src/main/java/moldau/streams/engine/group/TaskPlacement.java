@@ -54,8 +54,23 @@ final class TaskPlacement {
         runStateful();
         copy();
         runStateless();
+        if (instances.stream().map(Instance::stores).distinct().count() > 1) tasks.forEach(this::keepWithItsStores);
         leaving.forEach(this::seeOff);
         if (all.stream().allMatch(wantsToLeave)) for (Instance each : all) each.leave = Directions.Leave.GO;
+    }
+
+    /// Calls off a move to an instance whose version of the topology lacks one of the task's stores. That store would
+    /// miss what is processed there, and be wrong when the task returns. So the task moves only when its owner leaves.
+    private void keepWithItsStores(AssignableTask task) {
+        Instance owner = instances.stream().filter(each -> each.runs(task)).findFirst().orElse(null);
+        if (owner == null) return;
+        for (Instance each : instances) {
+            if (!each.stores().lacksAnyOf(owner.stores(), task.id().subtopology())) continue;
+            if (each.coming.remove(task.id())) each.standby.remove(task.id());
+            if (!each.active.remove(task.id())) continue;
+            owner.active.add(task.id());
+            owner.standby.remove(task.id());
+        }
     }
 
     /// What it gives up stays open on standby until it has gone, so that no task waits for stores to close.

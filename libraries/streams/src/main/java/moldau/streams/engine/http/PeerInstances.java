@@ -9,8 +9,6 @@ import moldau.streams.state.HostInfo;
 
 /// Forwards HTTP queries to other instances of the application, at their `application.server`.
 final class PeerInstances {
-    /// The header that counts how often a query has been forwarded. It is absent from a user's request.
-    static final String HOPS = "Moldau-Hops";
     private static final int CONNECT_MS = 2_000;
     private static final int ANSWER_MS = 10_000;
     private static final Web.Route ROUTE = Web.Route.DEFAULT.withTimeouts(CONNECT_MS, ANSWER_MS);
@@ -18,13 +16,12 @@ final class PeerInstances {
     /// The HTTP response of another instance.
     record Answer(int status, byte[] body) {}
 
-    /// @param path the original request's path and query string
-    /// @param hops how often the query has been forwarded, including this time
-    Answer ask(HostInfo host, String path, int hops) {
+    Answer ask(HostInfo host, QueryHop hop) {
         String name = host.host().indexOf(':') < 0 ? host.host() : "[" + host.host() + "]";
-        URI address = URI.create("http://" + name + ":" + host.port() + path);
-        var request = new Web.Request(address.toASCIIString(),
-                Map.of(HOPS, Integer.toString(hops), "Accept", "application/json"), null);
+        URI address = URI.create("http://" + name + ":" + host.port() + hop.path());
+        Map<String, String> headers = hop.headers();
+        headers.put("Accept", "application/json");
+        var request = new Web.Request(address.toASCIIString(), headers, null);
         try {
             Web.Response response = OsWeb.WEB.send(request, ROUTE, Integer.MAX_VALUE);
             return new Answer(response.status(), response.body());

@@ -208,11 +208,9 @@ public final class QueryServer implements AutoCloseable {
     }
 
     private byte[] rows(Request request, String store, String key, StoreRequest asked) {
-        String hops = request.getHeaders().get(PeerInstances.HOPS);
-        int passed = hops == null ? 0 : hops.equals("1") ? 1 : 2;
-        String path = request.getHttpURI().getPathQuery();
+        QueryHop hop = QueryHop.of(request.getHttpURI().getPathQuery(), request.getHeaders()::get);
         return CommittedReads.call(shown.isolation(),
-                () -> key == null ? pages.all(store, asked, path, passed) : pages.one(store, key, asked, path, passed));
+                () -> key == null ? pages.all(store, asked, hop) : pages.one(store, key, asked, hop));
     }
 
     private void push(Request request, Response response, String store, String text,
@@ -223,7 +221,8 @@ public final class QueryServer implements AutoCloseable {
         StoreCodec<?, ?> meaning = shown.meaning(store);
         if (meaning == null) throw RowReader.custom(store);
         byte[] key = text == null ? null : meaning.keyBytes(RowReader.key(meaning, text));
-        List<TopicPartition> changelog = shown.changelog(store, key);
+        // All partitions are read also for one key, because its producer may put it anywhere.
+        List<TopicPartition> changelog = shown.changelog(store);
         if (!listeners.tryAcquire()) throw new QueryRefusal(503, LISTENERS_MAX + " are listening already");
         try (Consumer reader = shown.reader()) {
             String lastId = request.getHeaders().get("Last-Event-ID");

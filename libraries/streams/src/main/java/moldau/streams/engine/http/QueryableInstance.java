@@ -1,6 +1,7 @@
 package moldau.streams.engine.http;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
@@ -22,16 +23,21 @@ public interface QueryableInstance {
     /// @throws moldau.streams.errors.InvalidStateStoreException if there are none, or there is no such store
     List<StateStore> here(String store, boolean includesStale);
 
-    /// Returns only the local partition to which a key belongs.
+    /// Returns only the local partition to which Java's producers write a key.
     ///
     /// @param key the serialized key
     List<StateStore> here(String store, byte[] key, boolean includesStale);
 
-    /// Returns the partitions of a store that are assigned to this instance; there may be none.
+    /// Returns exactly these local partitions.
+    ///
+    /// @throws moldau.streams.errors.InvalidStateStoreException if one of them cannot be read here
+    List<StateStore> here(String store, Set<Integer> partitions, boolean includesStale);
+
+    /// Returns all partitions of a store that is not global, by the instance to which they are assigned.
     ///
     /// @throws moldau.streams.errors.InvalidStateStoreException if a query across all instances could miss a partition,
     ///     as during a rebalance
-    List<StateStore> share(String store, boolean includesStale);
+    Map<HostInfo, Set<Integer>> shares(String store);
 
     /// Whether the store is global, so that every instance has all of it.
     boolean isEverywhere(String store);
@@ -39,7 +45,7 @@ public interface QueryableInstance {
     /// Returns the other instances that have active partitions of a store.
     Set<HostInfo> others(String store);
 
-    /// Finds the instance that has the active task for a key.
+    /// Finds the instance that runs the partition to which Java's producers write a key.
     ///
     /// @param key the serialized key
     /// @return [#self] if it is this instance; null if the owner is unknown
@@ -47,10 +53,8 @@ public interface QueryableInstance {
 
     HostInfo self();
 
-    /// Returns the partitions of a store's changelog, or only the partition of one key.
-    ///
-    /// @param key the serialized key; null for all partitions
-    List<TopicPartition> changelog(String store, byte[] key);
+    /// Returns the partitions of a store's changelog.
+    List<TopicPartition> changelog(String store);
 
     /// Returns the codec for a store's changelog records, even if this instance has no partition of the store.
     ///

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -19,15 +20,16 @@ import org.slf4j.LoggerFactory;
 /// Periodically confirms the [ChangelogEpochs] of a thread's running tasks, because a producer does not learn the
 /// leader epoch of its writes.
 ///
-/// Logs a warning if a new leader's log ends before a store's last offset. The task keeps that store, which is now the
-/// only complete copy. [ChangelogWrites] detects a truncated log that the task has already filled again.
+/// It reports a changelog whose new leader's log ends before the store's last offset, for [ChangelogRepairs].
+/// [ChangelogWrites] detects a truncated log that the task has already filled again.
 final class ChangelogWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ChangelogWatch.class);
     private static final long EVERY_MS = 3_000;
     private static final long LAST_CHECK_MS = 1_000;
 
     private final Application application;
-    /// The truncated changelogs for which a warning has already been logged.
+    private final Consumer<TopicPartition> truncated;
+    /// The truncated changelogs that have already been reported.
     private final Set<TopicPartition> reported = new HashSet<>();
     /// The check that is under way; null if there is none.
     private CompletableFuture<List<Finding>> check;
@@ -41,7 +43,9 @@ final class ChangelogWatch {
     /// @param mark the store's offset, with the current leader's epoch
     private record Finding(Watched of, Mark mark, boolean hasLostRecords) {}
 
-    ChangelogWatch(Application application) {
+    /// @param truncated is told of a changelog that has lost records of a running task
+    ChangelogWatch(Application application, Consumer<TopicPartition> truncated) {
+        this.truncated = truncated;
         this.application = application;
     }
 
@@ -125,13 +129,8 @@ final class ChangelogWatch {
                 reported.remove(changelog);
                 held.epochs.confirm(changelog, each.mark);
             } else if (reported.add(changelog)) {
-                warnOfLoss(changelog);
+                truncated.accept(changelog);
             }
         }
-    }
-
-    static void warnOfLoss(TopicPartition changelog) {
-        LOG.warn("{} was truncated, and has lost records that this instance wrote. The local store keeps them, but a"
-                + " store that is restored from the changelog will lack them", changelog);
     }
 }

@@ -67,6 +67,7 @@ final class GlobalStores implements Runnable {
     private StreamTask task;
     private ChangelogEpochs epochs;
     private StoreAge age;
+    private boolean isRestored;
     /// Whether the stores have records that their topics have lost.
     private boolean areAheadOfLogs;
     /// How long the stores' directory had been unused at startup; 0 once that age has been checked.
@@ -196,7 +197,7 @@ final class GlobalStores implements Runnable {
             Map<String, String> ids, Map<TopicPartition, Integer> currentEpochs) {
         if (ChangelogIds.differ(application.directory().global(), ids)) return "a topic was deleted and created again";
         if (outdated.areMarked()) return "they may have missed tombstones";
-        TombstoneRetention retention = new TombstoneRetention(application.admin(), inputs.keySet());
+        TombstoneRetention retention = new TombstoneRetention(application, inputs.keySet());
         for (TopicPartition input : applied.keySet()) {
             long next = applied.get(input) + 1;
             if (next < starts.get(input) || next > ends.get(input)) return input + " has no offset " + next;
@@ -276,6 +277,12 @@ final class GlobalStores implements Runnable {
     }
 
     private void follow(TaskConsumer reader) {
+        isRestored = true;
+        // A table whose restore has outlasted tombstones is repaired before anybody reads it.
+        while (!isEnding && outdated.isSweeping()) {
+            read(reader);
+            outdated.sweep(reader, task.stateStores(), this::checkpoint);
+        }
         stores = Map.copyOf(task.stateStores());
         filled.complete(null);
         long checkpointAtMs = 0;
@@ -292,7 +299,7 @@ final class GlobalStores implements Runnable {
     }
 
     private List<PolledRecords> read(TaskConsumer reader) {
-        List<PolledRecords> came = reader.poll(outdated.isSweeping() && filled.isDone() ? Duration.ZERO : POLL);
+        List<PolledRecords> came = reader.poll(outdated.isSweeping() && isRestored ? Duration.ZERO : POLL);
         application.metrics().tick(application.world().clock().nowMs());
         long nowMs = application.hooks().wallMs().getAsLong();
         for (PolledRecords each : came) {

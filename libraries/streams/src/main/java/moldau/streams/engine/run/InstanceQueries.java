@@ -3,6 +3,7 @@ package moldau.streams.engine.run;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -144,23 +145,22 @@ final class InstanceQueries {
         return partition(store, choose.applyAsInt(count), includesStale);
     }
 
-    private List<StateStore> partition(String store, int partition, boolean includesStale) {
+    List<StateStore> partition(String store, int partition, boolean includesStale) {
         var asked = StoreQueryParameters.fromNameAndType(store, AnyKind.ANY).withPartition(partition);
         return find(includesStale ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
     }
 
-    /// The partitions of a store that are assigned to this instance. Those of all instances are the whole store.
+    /// All partitions of a store, by the instance to which they are assigned.
     ///
-    /// @param includesStale whether those count that do not run yet
-    /// @throws InvalidStateStoreException if one of them cannot be read, or a partition is assigned to no instance
-    List<StateStore> share(String store, HostInfo self, boolean includesStale) {
+    /// @throws InvalidStateStoreException if a partition is assigned to no instance
+    Map<HostInfo, Set<Integer>> shares(String store) {
         mustBeKnown(store);
         Set<String> topics = new HashSet<>();
         for (SubTopology each : plan.get().subTopologies()) {
             if (each.stores().containsKey(store)) topics.addAll(each.sourceTopics());
         }
         Map<HostInfo, Set<TopicPartition>> active = hosts.active();
-        List<StateStore> share = new ArrayList<>();
+        Map<HostInfo, Set<Integer>> shares = new LinkedHashMap<>();
         int count = count(topics);
         if (count == 0) throw new StreamsRebalancingException("The tasks of store " + store + " are not assigned yet");
         for (int partition = 0; partition < count; partition++) {
@@ -169,9 +169,10 @@ final class InstanceQueries {
                 throw new StreamsRebalancingException(
                         "Partition " + partition + " of store " + store + " is on no known instance");
             }
-            if (holders.contains(self)) share.addAll(partition(store, partition, includesStale));
+            HostInfo holder = holders.contains(hosts.self()) ? hosts.self() : holders.iterator().next();
+            shares.computeIfAbsent(holder, _ -> new TreeSet<>()).add(partition);
         }
-        return share;
+        return shares;
     }
 
     /// Returns the highest partition count among the topics, or 0 if none is known.
@@ -208,7 +209,7 @@ final class InstanceQueries {
         }
         if (!found.isEmpty() && asked.partition() == null && !own.isComplete()) {
             throw new StreamsRebalancingException("This instance does not know yet which partitions of store " + name
-                    + " it has. Try again.");
+                    + " it has. " + own.advice());
         }
         if (!found.isEmpty()) return found;
         if (asked.partition() != null) {
@@ -227,7 +228,7 @@ final class InstanceQueries {
         if (isOpen && asked.staleStoresEnabled()) return;
         throw new StreamsRebalancingException("Partition " + task.partition() + " of store " + name + (isOpen
                 ? " is being restored. Try again, or read stale data with enableStaleStores()."
-                : " is assigned to this instance, but no thread has opened it yet. Try again."));
+                : " is assigned to this instance, but no thread has opened it yet. " + own.advice()));
     }
 
     /// Whether the task is an active task that has this store and is still restoring.

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /// Finds the global stores that may have missed tombstones while they were open, and repairs tables by a
 /// [GlobalTableSweep]. Until all are repaired, the empty file `global/moldau-outdated` has the next start rebuild them.
+/// A store that cannot be repaired fails the instance.
 final class OutdatedGlobals implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedGlobals.class);
@@ -33,7 +34,6 @@ final class OutdatedGlobals implements AutoCloseable {
     private final TombstoneWatch watch;
     private final Path mark;
     private final TreeSet<String> toSweep = new TreeSet<>();
-    private final Set<String> untilNextStart = new TreeSet<>();
     private GlobalTableSweep sweep;
 
     /// @param inputs a live view of the store that each partition fills
@@ -86,7 +86,7 @@ final class OutdatedGlobals implements AutoCloseable {
     private void found(String store) {
         // The sweep may have met a key whose tombstone has gone since.
         if (sweep != null && sweep.store.equals(store)) close();
-        if (untilNextStart.contains(store) || !toSweep.add(store)) return;
+        if (!toSweep.add(store)) return;
         mark(true);
         LOG.warn("The global store {} was behind for longer than delete.retention.ms of its topic, and may have keys"
                 + " that were deleted meanwhile", store);
@@ -102,8 +102,7 @@ final class OutdatedGlobals implements AutoCloseable {
     void sweep(TaskConsumer reader, Map<String, StateStore> stores, Runnable commit) {
         String store = sweep == null ? toSweep.first() : sweep.store;
         if (!tables.contains(store) || !RawKeys.areKnownOf(stores.get(store))) {
-            giveUp(store, "it is not a plain table");
-            return;
+            throw beyondRepair(store, "it is not a plain table");
         }
         if (sweep == null) {
             Set<TopicPartition> its = new TreeSet<>(inputs.keySet());
@@ -113,7 +112,7 @@ final class OutdatedGlobals implements AutoCloseable {
         }
         switch (sweep.step(reader)) {
             case READING -> { }
-            case TOO_MANY_KEYS -> giveUp(store, "its topic has too many records for this heap");
+            case TOO_MANY_KEYS -> throw beyondRepair(store, "its topic has too many records for this heap");
             case COMPLETE -> {
                 long deleted = RawKeys.deleteIf(stores.get(store), sweep::lacks);
                 commit.run();
@@ -123,17 +122,16 @@ final class OutdatedGlobals implements AutoCloseable {
         }
     }
 
-    private void giveUp(String store, String why) {
-        LOG.warn("The global store {} cannot be repaired while tasks read it, because {}. Restart the instance, which"
-                + " rebuilds it.", store, why);
-        untilNextStart.add(store);
-        end(store);
+    private static ProcessorStateException beyondRepair(String store, String why) {
+        return new ProcessorStateException("The global store " + store + " may have keys that were deleted, and cannot"
+                + " be repaired, because " + why + ". Start the instance again, which rebuilds it. If that fails too,"
+                + " raise delete.retention.ms of its topic above the time that a restore takes.");
     }
 
     private void end(String store) {
         close();
         toSweep.remove(store);
-        mark(!toSweep.isEmpty() || !untilNextStart.isEmpty());
+        mark(!toSweep.isEmpty());
     }
 
     @Override

@@ -17,6 +17,8 @@ import moldau.streams.processor.TaskId;
 /// ended, and a streams group tells each thread only of its own. Such a task counts as being here until the description
 /// of the group, which [PlacementLookup] fetches, shows otherwise.
 final class OwnTasks {
+    private static final String RETRY = "Try again.";
+
     /// Threads receive their assignments at different times, so a task counts until every thread has seen it leave.
     private final Map<Integer, Set<TaskId>> byThread = new HashMap<>();
     /// The tasks that are presumably on their way to one of the threads.
@@ -28,12 +30,14 @@ final class OwnTasks {
     /// Whether there was a change that only the description of the group can explain.
     private boolean isInDoubt;
     private long version;
+    private String advice = RETRY;
 
     /// The tasks of an instance at one moment.
     ///
     /// @param tasks the threads' tasks, and a placeholder for each active task that no thread has
     /// @param isComplete false while the instance starts, and does not know all its tasks yet
-    record Listing(List<OpenTask> tasks, boolean isComplete) {}
+    /// @param advice what to tell a query that fails for a placeholder, or because the list is not complete
+    record Listing(List<OpenTask> tasks, boolean isComplete, String advice) {}
 
     /// @param threads the number of threads that the instance starts with
     OwnTasks(int threads) {
@@ -96,12 +100,17 @@ final class OwnTasks {
     ///
     /// @param askedAt the [#version] before the group was asked
     synchronized void described(long askedAt, Set<TaskId> here) {
+        advice = RETRY;
         if (askedAt != version) return;
         expected.clear();
         expected.addAll(here);
         expected.removeAll(ofThreads());
         isInDoubt = false;
         isComplete = true;
+    }
+
+    synchronized void cannotBeDescribed(String why) {
+        advice = why;
     }
 
     /// @param shown the threads' tasks, which must have been read before this call
@@ -112,7 +121,7 @@ final class OwnTasks {
         for (OpenTask each : shown) if (!each.isStandby()) passing.remove(each.id());
         List<OpenTask> all = new ArrayList<>(shown);
         for (TaskId each : passing) all.add(OpenTask.waiting(each, Set.of()));
-        return new Listing(all, isComplete);
+        return new Listing(all, isComplete, advice);
     }
 
     private Set<TaskId> ofThreads() {

@@ -78,7 +78,7 @@ final class PlacementLookup {
             (isStreamsGroup ? inStreamsGroup(groups) : inClassicGroup(groups))
                     .ifPresent(here -> own.described(version, here));
         } catch (Refused | Unreachable | Malformed failure) {
-            failed(version, failure);
+            failed(failure);
         } finally {
             synchronized (this) {
                 isAsking = false;
@@ -109,8 +109,8 @@ final class PlacementLookup {
         return Optional.of(GroupInstances.targetOf(group, application.directory().processId()));
     }
 
-    /// An instance that can never describe its group goes by its assignments, or it would never answer a query again.
-    private void failed(long version, RuntimeException why) {
+    /// Partitions whose place is in doubt stay unreadable. The lookups go on, so that a new ACL takes effect.
+    private void failed(RuntimeException why) {
         boolean lasts = why instanceof Malformed || why instanceof Refused refused
                 && (refused.code() == Errors.GROUP_AUTHORIZATION_FAILED
                         || refused.code() == Errors.TOPIC_AUTHORIZATION_FAILED);
@@ -118,12 +118,11 @@ final class PlacementLookup {
             LOG.debug("The tasks of {} are not known just now: {}", application.id(), why.getMessage());
             return;
         }
-        if (!hasWarned) {
-            LOG.warn("Group {} cannot be described, so a query may miss a partition that is moving between two threads."
-                    + " The application needs Describe on the group and its topics, and members that it understands."
-                    + " The cause: {}", application.id(), why.getMessage());
-        }
+        String obstacle = "Group " + application.id() + " cannot be described, so queries fail for partitions that may"
+                + " be moving between threads. The application needs Describe on the group and its topics, and members"
+                + " that it understands. The cause: " + why.getMessage();
+        if (!hasWarned) LOG.warn(obstacle);
         hasWarned = true;
-        own.described(version, Set.of());
+        own.cannotBeDescribed(obstacle);
     }
 }

@@ -97,8 +97,14 @@ final class QueryEndpoint implements QueryableInstance, AutoCloseable {
     }
 
     @Override
-    public List<StateStore> share(String store, boolean includesStale) {
-        return queries.share(store, self(), includesStale);
+    public List<StateStore> here(String store, Set<Integer> partitions, boolean includesStale) {
+        queries.mustBeKnown(store);
+        return partitions.stream().flatMap(each -> queries.partition(store, each, includesStale).stream()).toList();
+    }
+
+    @Override
+    public Map<HostInfo, Set<Integer>> shares(String store) {
+        return queries.shares(store);
     }
 
     @Override
@@ -128,11 +134,8 @@ final class QueryEndpoint implements QueryableInstance, AutoCloseable {
     }
 
     @Override
-    public List<TopicPartition> changelog(String store, byte[] key) {
-        List<TopicPartition> all =
-                application.admin().topics().partitions(changelogTopic(application.lastPlan(), store));
-        // The topic of a global store may be partitioned in any way.
-        return key == null || isEverywhere(store) ? all : List.of(all.get(Murmur2.partition(key, all.size())));
+    public List<TopicPartition> changelog(String store) {
+        return application.admin().topics().partitions(changelogTopic(application.lastPlan(), store));
     }
 
     @Override

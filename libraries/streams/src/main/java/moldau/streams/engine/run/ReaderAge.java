@@ -15,16 +15,12 @@ final class ReaderAge {
     private long position;
     private long currentMs;
     private boolean isEmpty;
-    /// Whether the store began empty and has not caught up yet. Beginning again would be no faster, so only its stalls
-    /// count.
-    private boolean isFirstPass;
 
     /// @param currentMs when the store last had all of its changelog
     ReaderAge(long position, long currentMs, boolean isEmpty) {
         this.position = position;
         this.currentMs = currentMs;
         this.isEmpty = isEmpty;
-        this.isFirstPass = isEmpty;
     }
 
     long currentMs() {
@@ -44,7 +40,8 @@ final class ReaderAge {
     /// @return the store's age if it has passed offsets without records, which compaction may have removed; else 0
     long read(long newPosition, long records, long nowMs) {
         long ageMs = newPosition - position > records && !isEmpty ? nowMs - currentMs : 0;
-        if (isEmpty || isFirstPass && newPosition > position) currentMs = nowMs;
+        // Until its first record, a store has no key whose tombstone it could miss.
+        if (isEmpty) currentMs = nowMs;
         isEmpty &= records == 0;
         position = newPosition;
         passSamples();
@@ -54,7 +51,6 @@ final class ReaderAge {
     private void passSamples() {
         while (!ends.isEmpty() && ends.getFirst().offset <= position) {
             currentMs = Math.max(currentMs, ends.removeFirst().atMs);
-            isFirstPass &= !ends.isEmpty();
         }
     }
 }

@@ -52,6 +52,8 @@ final class RecordSender implements AutoCloseable {
     /// The last acknowledged offset of each changelog partition.
     private final Map<TopicPartition, Long> lastOffsets = new HashMap<>();
     private final ChangelogWrites writes = new ChangelogWrites();
+    /// The changelogs that a flush has found truncated. Only the stream thread uses this field.
+    private final List<TopicPartition> truncated = new ArrayList<>();
     /// Whether a record since the last flush has failed, or was acknowledged without its offset.
     private volatile boolean lacksOffsets;
     private final boolean isTransactional;
@@ -112,6 +114,11 @@ final class RecordSender implements AutoCloseable {
                 route.offset = origin == null ? -1 : origin.offset();
                 producer.send(event, route);
                 if (route.count != null) route.count.add();
+            }
+
+            @Override
+            public boolean mayLoseSomeRecords() {
+                return !isTransactional;
             }
 
             @Override
@@ -303,6 +310,14 @@ final class RecordSender implements AutoCloseable {
         return tasks;
     }
 
+    /// Returns the changelogs that were found truncated since the last call.
+    List<TopicPartition> takeTruncated() {
+        if (truncated.isEmpty()) return List.of();
+        List<TopicPartition> found = List.copyOf(truncated);
+        truncated.clear();
+        return found;
+    }
+
     /// How many records the tasks have sent so far.
     long sentCount() {
         return sentCount;
@@ -328,7 +343,7 @@ final class RecordSender implements AutoCloseable {
         check();
         synchronized (this) {
             Map<TopicPartition, Long> last = Map.copyOf(lastOffsets);
-            writes.flushed(last, !lacksOffsets).forEach(ChangelogWatch::warnOfLoss);
+            truncated.addAll(writes.flushed(last, !lacksOffsets));
             lacksOffsets = false;
             lastOffsets.clear();
             return last;

@@ -270,7 +270,7 @@ final class SnapshotJob implements Runnable {
     ///
     /// @return why the snapshot is unusable; null if the changelogs still have all tombstones since it was taken
     private String staleness(ArchivedSnapshot snapshot) {
-        TombstoneRetention retention = new TombstoneRetention(application.admin(), changelogs.values());
+        TombstoneRetention retention = new TombstoneRetention(application, changelogs.values());
         long ageMs = clock.wallMs() - asOfMs(snapshot);
         for (SnapshotOffer.Store each : snapshot.offer().stores()) {
             String topic = changelogs.get(each.name()).topic();

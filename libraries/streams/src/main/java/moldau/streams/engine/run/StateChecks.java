@@ -63,7 +63,7 @@ final class StateChecks {
         Set<TopicPartition> filled = filled(fresh);
         Map<TopicPartition, Long> ends =
                 filled.isEmpty() ? Map.of() : application.admin().offsets().at(filled, AdminOffsets.LATEST);
-        TombstoneRetention retention = new TombstoneRetention(application.admin(), filled);
+        TombstoneRetention retention = new TombstoneRetention(application, filled);
         Map<TopicPartition, Integer> epochs = new LeaderEpochs(application.admin())
                 .current(fresh.stream().flatMap(StateChecks::changelogs).map(ChangelogState::changelog).toList());
         Set<TaskId> outdated = new TreeSet<>();

@@ -24,6 +24,7 @@ import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.engine.task.StreamTask;
+import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.TaskId;
@@ -41,6 +42,8 @@ final class StoreRestorer implements AutoCloseable {
     /// because the thread's running tasks have to commit.
     private static final long STEP_MS = 1_000;
     private static final int PIECE_RECORDS = 500;
+    /// A restore that outlasts the tombstones of its changelog this often in a row will never be in time.
+    private static final int OUTLASTED_MAX = 3;
 
     private final Application application;
     private final TaskConsumer consumer;
@@ -54,6 +57,8 @@ final class StoreRestorer implements AutoCloseable {
     private final Map<TopicPartition, ChangelogRestore> replays = new TreeMap<>();
     /// The next offset of each changelog, for other threads.
     private final Map<TopicPartition, Long> applied = new ConcurrentHashMap<>();
+    /// How often the store of each changelog was found outdated since it was last current.
+    private final Map<TopicPartition, Integer> outlasted = new HashMap<>();
     /// Whether standby tasks were added or found lagging, and have not yet been reported as caught up.
     private boolean isCatchingUp;
     private long nextRefreshMs;
@@ -275,7 +280,15 @@ final class StoreRestorer implements AutoCloseable {
             replay.held.isOutdated = true;
             StateChecks.distrust(replay.held, replay.store, each, "it was behind for longer than delete.retention.ms,"
                     + " so compaction may have removed tombstones that it has not seen");
+            // A standby task keeps trying, because the instance works without it.
+            if (!replay.isStandby && outlasted.merge(each, 1, Integer::sum) >= OUTLASTED_MAX) {
+                throw new ProcessorStateException("Store " + replay.store + " cannot be restored within"
+                        + " delete.retention.ms of " + each.topic() + ", so it could keep keys that were deleted. Raise"
+                        + " that setting of the topic above the time that a restore takes, and allow DescribeConfigs.");
+            }
         }
+        outlasted.keySet().removeIf(each -> replays.get(each) instanceof ChangelogRestore replay
+                && !replay.held.isOutdated && lag(replay) == 0);
         progress.told(replays.values());
         return !came.isEmpty();
     }
@@ -287,6 +300,7 @@ final class StoreRestorer implements AutoCloseable {
         long nowMs = application.world().clock().wallMs();
         oldest.forEach((held, currentMs) -> held.age.follows(currentMs, nowMs));
     }
+
     private void apply(ChangelogRestore replay, List<ConsumerRecord<byte[], byte[]>> records, long untilMs) {
         // The consumer rewinds after a log truncation. The lost records cannot be removed from the store.
         replay.held.isAheadOfLog |= records.getFirst().offset() < replay.next;

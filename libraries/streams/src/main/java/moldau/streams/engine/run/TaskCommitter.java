@@ -56,13 +56,16 @@ final class TaskCommitter {
             if (!each.isRunning()) continue;
             throwIfFailed(each);
             followPositions(each, deleted);
-            if (each.task.hasProgressed()) due.add(each);
+            if (each.task.hasProgressed() || each.task.holdsChanges()) due.add(each);
         }
         if (due.isEmpty()) return Map.of();
         if (!isGroupReady()) return null;
         for (HeldTask each : due) each.task.prepareCommit();
         for (HeldTask each : due) throwIfFailed(each);
         logged.putAll(sender.flush());
+        boolean hasSentMore = false;
+        for (HeldTask each : due) hasSentMore |= each.task.sendHeldChanges();
+        if (hasSentMore) logged.putAll(sender.flush());
         Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
         for (HeldTask each : due) offsets.putAll(each.task.committable());
         offsets.keySet().removeAll(deleted);
@@ -101,9 +104,10 @@ final class TaskCommitter {
 
     /// Flushes the changelogs and then writes the stores' pending changes, without committing offsets. Not allowed with
     /// exactly-once, where changelog records may still be aborted. Caches are not flushed, so no result is emitted
-    /// early.
+    /// early. While a task holds changes back it does nothing, because only a commit can send those.
     void persist(Collection<HeldTask> tasks) {
         assert !exactlyOnce : "the transaction may yet be aborted";
+        if (tasks.stream().anyMatch(each -> each.task.holdsChanges())) return;
         logged.putAll(sender.flush());
         for (HeldTask each : tasks) {
             if (each.isRunning()) each.task.logged(logged);

@@ -106,7 +106,7 @@ final class TaskLoop implements Runnable {
                 : isPaused ? Announcement.Mood.PAUSED : Announcement.Mood.WORKING;
         return new Announcement(mood, application.claims().had(), isPaused ? Set.of() : restorer.ready(),
                 isPaused ? Set.of() : member.assignment().directions().coming(), application.snapshots().address(),
-                application.snapshots().fingerprint());
+                application.snapshots().fingerprint(), rollout.storeNames());
     }
 
     String name() {

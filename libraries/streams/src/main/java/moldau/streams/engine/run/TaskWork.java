@@ -250,6 +250,7 @@ final class TaskWork {
         task.meters().tookTurn(count, nanos - punctuatedNanos);
         meters.processed(count, nanos - punctuatedNanos);
         if (task.isPunctuationDue() || task.nextPunctuationMs() <= nowMs) punctuate(task, nowMs);
+        task.reportDrops(clock.nowMs());
         return held.isBusy;
     }
 
@@ -312,13 +313,15 @@ final class TaskWork {
     ///
     /// @return whether they wrote anything as they closed, which needs one more commit
     boolean closeProcessors(Map<TaskId, Set<TopicPartition>> staying) {
-        long atFirst = sender.sentCount();
+        boolean hasWritten = false;
         for (HeldTask each : tasks.affectedBy(staying).toList()) {
             long before = sender.sentCount();
             each.task.closeProcessors();
-            if (sender.sentCount() > before) each.task.progressed();
+            if (sender.sentCount() == before && !each.task.holdsChanges()) continue;
+            each.task.progressed();
+            hasWritten = true;
         }
-        return sender.sentCount() > atFirst;
+        return hasWritten;
     }
 
     /// @return false if a rebalance currently prevents the commit

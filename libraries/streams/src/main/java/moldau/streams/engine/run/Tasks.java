@@ -52,6 +52,7 @@ final class Tasks {
     private final InputStart inputStart;
     private final StateChecks checks;
     private final ChangelogWatch changelogWatch;
+    private final ChangelogRepairs repairs;
     private final Rebuilds rebuilds = new Rebuilds();
     private final TaskEnvironment around;
     private final ThreadMeters meters;
@@ -75,7 +76,8 @@ final class Tasks {
         this.restorer = restorer;
         this.inputStart = new InputStart(application, consumer);
         this.checks = new StateChecks(application);
-        this.changelogWatch = new ChangelogWatch(application);
+        this.changelogWatch = new ChangelogWatch(application, this::repair);
+        this.repairs = new ChangelogRepairs(application);
         this.around = around;
         this.meters = meters;
     }
@@ -182,6 +184,7 @@ final class Tasks {
     /// because in-memory stores would otherwise lose their contents.
     private void prepareAgain(HeldTask task, Stage next, SuspendReason reason) {
         restorer.leave(task, reason);
+        repairs.cancel(task);
         if (task.isRunning()) task.task.rest();
         task.stage = next;
         task.isPrepared = false;
@@ -436,6 +439,7 @@ final class Tasks {
         readers.values().removeIf(each -> each == task);
         Cleanup cleanup = new Cleanup();
         cleanup.run(() -> restorer.leave(task, SuspendReason.MIGRATED));
+        cleanup.run(() -> repairs.cancel(task));
         cleanup.run(() -> {
             if (application.directory().isKept()) application.idleState().left(task.id, offsetSum(task));
         });
@@ -482,9 +486,20 @@ final class Tasks {
         }
     }
 
-    /// As [ChangelogWatch#tick].
+    /// Looks whether the changelogs of running tasks were truncated, and advances their repair.
     void watchChangelogs() {
         changelogWatch.tick(held.values());
+        sender.takeTruncated().forEach(this::repair);
+        repairs.step();
+    }
+
+    private void repair(TopicPartition changelog) {
+        for (HeldTask each : held.values()) {
+            if (!each.isRunning()) continue;
+            for (StreamTask.ChangelogState log : each.task.changelogs()) {
+                if (log.changelog().equals(changelog)) repairs.begin(each, log);
+            }
+        }
     }
 
     /// Resets the input partitions whose offsets are invalid.

@@ -65,11 +65,11 @@ final class TombstoneWatch {
         sampleEnds(nowMs);
         if (doubts.isEmpty()) return List.of();
         if (retention == null || nowMs - retentionMs > SETTINGS_MS) {
-            retention = new TombstoneRetention(application.admin(), ages.keySet());
+            retention = new TombstoneRetention(application, ages.keySet());
             retentionMs = nowMs;
         }
-        List<TopicPartition> outdated = doubts.keySet().stream().filter(each ->
-                retention.isKnown(each.topic()) && retention.mayHaveLost(each.topic(), doubts.get(each))).toList();
+        List<TopicPartition> outdated = doubts.keySet().stream()
+                .filter(each -> retention.mayHaveLost(each.topic(), doubts.get(each))).toList();
         doubts.clear();
         return outdated;
     }

@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
+import moldau.streams.engine.group.StoreNames;
 import moldau.streams.engine.group.ThreadAssignment;
+import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.processor.TaskId;
@@ -29,6 +32,11 @@ final class TopologyRollout {
     TopologyRollout(Application application, StreamsMember member) {
         this.application = application;
         this.member = member;
+    }
+
+    StoreNames storeNames() {
+        return StoreNames.of(application.lastPlan().subTopologies().stream()
+                .collect(Collectors.toMap(SubTopology::id, each -> each.stores().keySet())));
     }
 
     /// Takes the tasks that this topology does not have out of a new assignment. Their input stays unread.

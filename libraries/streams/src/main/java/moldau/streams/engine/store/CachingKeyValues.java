@@ -13,7 +13,8 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
 /// The caching and change-logging layer of a key-value store. Either part can be disabled.
-final class CachingKeyValues implements KeyValueStore<Bytes, byte[]>, CachingLifecycle.Store {
+final class CachingKeyValues
+        implements KeyValueStore<Bytes, byte[]>, CachingLifecycle.Store, StoreRewrite.Source {
     private final KeyValueStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final boolean logging;
@@ -65,6 +66,13 @@ final class CachingKeyValues implements KeyValueStore<Bytes, byte[]>, CachingLif
         if (!logging) return;
         StoreContext context = lifecycle.context();
         lifecycle.log(key.get(), stored, layout.timestamp(stored, context.timestamp()), layout.logged(stored, context));
+    }
+
+    @Override
+    public StoreRewrite rewrite() {
+        return StoreRewrite.of(inner.all(), each -> {
+            if (inner.get(each.key) instanceof byte[] stored) log(each.key, stored);
+        }, key -> inner.get(Bytes.wrap(key)) == null);
     }
 
     @Override

@@ -15,7 +15,8 @@ import moldau.streams.state.SessionBytesStoreSupplier;
 import moldau.streams.state.SessionStore;
 
 /// The caching and change-logging layer of a session store. Either part can be disabled.
-final class CachingSessions implements SessionStore<Bytes, byte[]>, CachingLifecycle.Store {
+final class CachingSessions
+        implements SessionStore<Bytes, byte[]>, CachingLifecycle.Store, StoreRewrite.Source {
     private final SessionStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final SessionBytesStoreSupplier traits;
@@ -63,6 +64,19 @@ final class CachingSessions implements SessionStore<Bytes, byte[]>, CachingLifec
         if (!logging) return;
         StoreContext context = lifecycle.context();
         lifecycle.log(SessionKey.of(session).get(), value, context.timestamp(), layout.logged(value, context));
+    }
+
+    @Override
+    public StoreRewrite rewrite() {
+        return StoreRewrite.of(inner.fetch(null, null), each -> {
+            if (!(stored(each.key) instanceof byte[] value)) return;
+            lifecycle.log(SessionKey.of(each.key).get(), value, each.key.window().end(),
+                    layout.logged(value, lifecycle.context()));
+        }, key -> stored(SessionKey.read(key)) == null);
+    }
+
+    private byte[] stored(Windowed<Bytes> session) {
+        return inner.fetchSession(session.key(), session.window().start(), session.window().end());
     }
 
     @Override

@@ -14,7 +14,8 @@ import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
 /// The caching and change-logging layer of a window store. Either part can be disabled.
-final class CachingWindows implements WindowStore<Bytes, byte[]>, CachingLifecycle.Store {
+final class CachingWindows
+        implements WindowStore<Bytes, byte[]>, CachingLifecycle.Store, StoreRewrite.Source {
     private final WindowStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final WindowBytesStoreSupplier traits;
@@ -67,6 +68,29 @@ final class CachingWindows implements WindowStore<Bytes, byte[]>, CachingLifecyc
         StoreContext context = lifecycle.context();
         lifecycle.log(windowKey, value, layout.timestamp(value, context.timestamp()),
                 isRecord ? context.headers() : layout.logged(value, context));
+    }
+
+    @Override
+    public StoreRewrite rewrite() {
+        if (!traits.retainDuplicates()) {
+            return StoreRewrite.of(inner.all(), each -> {
+                long start = each.key.window().start();
+                logAgain(WindowKey.of(each.key.key(), start, 0), inner.fetch(each.key.key(), start));
+            }, key -> inner.fetch(WindowKey.key(key), WindowKey.start(key)) == null);
+        }
+        // Duplicates are never changed or deleted. They need their own counters, or a restore would have them twice.
+        KeyValueIterator<Bytes, byte[]> numbered = switch (inner) {
+            case MemoryWindows memory -> memory.numbered();
+            case DiskWindows disk -> disk.numbered();
+            default -> null;
+        };
+        return numbered == null ? null : StoreRewrite.of(numbered, each -> logAgain(each.key, each.value), _ -> false);
+    }
+
+    private void logAgain(Bytes windowKey, byte[] stored) {
+        if (stored == null) return;
+        lifecycle.log(windowKey.get(), stored, layout.timestamp(stored, WindowKey.start(windowKey.get())),
+                layout.logged(stored, lifecycle.context()));
     }
 
     @Override

@@ -41,6 +41,7 @@ final class DiskDatabase {
     private static final byte[] STATUS = "status".getBytes(StandardCharsets.UTF_8);
     private static final byte[] POSITION = "position".getBytes(StandardCharsets.UTF_8);
     private static final byte[] LAYOUT = "layout".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] STREAM_TIME = "streamtime".getBytes(StandardCharsets.UTF_8);
     /// The temporary name of an SST file that restoration writes for ingestion.
     private static final String FILLING = "filling.sst";
 
@@ -74,6 +75,8 @@ final class DiskDatabase {
     private Content content = Content.COMMITTED;
     private Map<TopicPartition, Long> lastOffsets;
     private Position lastPosition;
+    /// What the next commit saves as the store's stream time; -1 for nothing.
+    private long streamTimeMs = -1;
     private boolean isHurried;
     private boolean isCompressed;
 
@@ -379,6 +382,7 @@ final class DiskDatabase {
             for (KeyValue<byte[], byte[]> each : rangesToDelete) batch.deleteRange(data, each.key, each.value);
             addOffsets(batch, changelogOffsets);
             batch.put(offsets, POSITION, DiskPosition.write(position, !isOfFirstRelease));
+            if (streamTimeMs >= 0) batch.put(offsets, STREAM_TIME, number(streamTimeMs));
             if (catchesUp) batch.put(offsets, STATUS, number(0));
         });
         // The files may say that they hold uncommitted writes, for which a crash would cost the whole store.
@@ -441,6 +445,16 @@ final class DiskDatabase {
 
     void noteLayout(String layout) {
         write(batch -> batch.put(offsets, LAYOUT, layout.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// The stream time of the last commit, or -1. A versioned store that forgot it would accept versions that a restore
+    /// from its changelog rejects as too late.
+    long streamTimeMs() {
+        return note(STREAM_TIME) instanceof byte[] noted ? Longs.at(noted, 0) : -1;
+    }
+
+    void advanceStreamTime(long timeMs) {
+        streamTimeMs = timeMs;
     }
 
     private byte[] note(byte[] name) {

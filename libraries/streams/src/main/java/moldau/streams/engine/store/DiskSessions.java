@@ -21,8 +21,8 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
     DiskSessions(Supplied.Sessions traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
-        this.segments = new DiskSegments(
-                traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), traits.order(), false);
+        this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(),
+                traits.order(), traits.showsLast());
         this.lifecycle = new DiskLifecycle(traits.name(), segments,
                 root -> byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
     }
@@ -162,7 +162,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             long earliestSessionEndTime, long latestSessionEndTime) {
         if (byTime) {
-            // Skip the retention check, so that closed sessions are emitted even after stream time has jumped.
+            // As in Kafka Streams, this search also returns expired sessions whose segment is still there.
             long from = Math.max(earliestSessionEndTime, 0);
             return new Mapped<>(segments.range(from, latestSessionEndTime, TimeFirst.from(from),
                     TimeFirst.after(latestSessionEndTime), false), TimeFirst::session,

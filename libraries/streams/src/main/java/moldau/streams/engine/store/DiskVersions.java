@@ -1,10 +1,12 @@
 package moldau.streams.engine.store;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +51,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     public void init(StateStoreContext context, StateStore root) {
         lifecycle.init(context, root);
         base = database.base();
+        observedMs = base.streamTimeMs();
         segments.addAll(firstRowEnds(base).keySet());
         context.register(root, (RestoresRecords) (key, value, timestampMs, _) ->
                 put(Bytes.wrap(key), value, timestampMs));
@@ -109,6 +112,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
         }
         if (timestamp > observedMs) {
             observedMs = timestamp;
+            base.advanceStreamTime(timestamp);
             dropOldRows();
         }
         byte[] latest = base.get(key(LATEST, key.get()));
@@ -173,12 +177,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     ///
     /// @param last the time at which the history in the key's rows ends
     private long putBefore(Bytes key, byte[] value, long timestamp, long last) {
-        SortedMap<Long, byte[]> versions = new TreeMap<>();
-        for (long segment : segments) {
-            VersionRow row = row(segment, key);
-            if (row == null) continue;
-            for (VersionRow.Version each : row.versions()) versions.put(each.begin(), each.value());
-        }
+        SortedMap<Long, byte[]> versions = endedVersions(key);
         versions.put(timestamp, value);
         SortedMap<Long, List<VersionRow.Version>> rows = new TreeMap<>();
         Map<Long, Long> ends = new HashMap<>();
@@ -198,6 +197,51 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
         }
         rows.forEach((segment, all) -> write(segment, key, new VersionRow(ends.get(segment), all)));
         return validTo;
+    }
+
+    /// The values of a key's versions other than the newest, by the time at which they begin.
+    private NavigableMap<Long, byte[]> endedVersions(Bytes key) {
+        NavigableMap<Long, byte[]> versions = new TreeMap<>();
+        for (long segment : segments) {
+            VersionRow row = row(segment, key);
+            if (row == null) continue;
+            for (VersionRow.Version each : row.versions()) versions.put(each.begin(), each.value());
+        }
+        return versions;
+    }
+
+    /// Returns a key's latest version or the tombstone that has ended it; null if the store knows nothing of the key.
+    VersionRow.Version newestVersion(Bytes key) {
+        if (get(key) instanceof byte[] latest) {
+            return new VersionRow.Version(Longs.at(latest, 0), ValueLayout.TIMESTAMPED.value(latest));
+        }
+        return newest(key) instanceof VersionRow row ? new VersionRow.Version(row.end(), null) : null;
+    }
+
+    /// All rows and latest versions, as the database has them.
+    KeyValueIterator<Bytes, byte[]> rows() {
+        return base.range(null, null, false);
+    }
+
+    static Bytes keyOf(Bytes rowKey) {
+        return Bytes.wrap(Arrays.copyOfRange(rowKey.get(), Long.BYTES, rowKey.get().length));
+    }
+
+    /// Returns the versions that are now in the time span of one of [#rows], and then the key's newest. Only those are
+    /// returned that a put would still accept.
+    List<VersionRow.Version> restorable(KeyValue<Bytes, byte[]> row) {
+        Bytes key = keyOf(row.key);
+        long oldestMs = observedMs - historyMs;
+        VersionRow.Version newest = newestVersion(key);
+        if (newest == null || newest.begin() < oldestMs) return List.of();
+        long end = Longs.at(row.value, 0);
+        long begin = Longs.at(row.key.get(), 0) == LATEST ? end : VersionRow.read(row.value).begin();
+        List<VersionRow.Version> found = new ArrayList<>();
+        endedVersions(key).subMap(begin, true, end, true).forEach((time, value) -> {
+            if (time >= oldestMs) found.add(new VersionRow.Version(time, value));
+        });
+        found.add(newest);
+        return found;
     }
 
     /// Deletes the segments that are older than the history retention.

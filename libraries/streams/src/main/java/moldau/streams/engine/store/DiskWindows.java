@@ -22,8 +22,8 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     DiskWindows(Supplied.Windows traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
-        this.segments = new DiskSegments(
-                traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), traits.order(), byTime);
+        this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(),
+                traits.order(), byTime || traits.showsLast());
         this.lifecycle = new DiskLifecycle(traits.name(), segments,
                 root -> byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
     }
@@ -77,6 +77,11 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     /// Returns an upper bound for the start times of the stored windows.
     long latest() {
         return segments.latest();
+    }
+
+    /// All entries, under the keys that the changelog has for them. Null if the store is ordered by time.
+    KeyValueIterator<Bytes, byte[]> numbered() {
+        return byTime ? null : segments.range(segments.live(), Long.MAX_VALUE, null, null, false);
     }
 
     @Override

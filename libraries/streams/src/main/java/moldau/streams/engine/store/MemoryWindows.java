@@ -47,14 +47,22 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]>, DelegatingStore
     @Override
     public void put(Bytes key, byte[] value, long windowStartTimestamp) {
         synchronized (lifecycle.progress()) {
+            // Count every call, as the changelog's keys do.
+            if (duplicates) counter = counter + 1 & Integer.MAX_VALUE;
             if (!entries.observe(windowStartTimestamp)) {
                 lifecycle.expired();
             } else if (value != null || !duplicates) {
-                if (duplicates) counter = counter + 1 & Integer.MAX_VALUE;
                 entries.put(key, windowStartTimestamp, counter, value);
             }
             lifecycle.advance();
         }
+    }
+
+    /// All entries, under the keys that the changelog has for them.
+    KeyValueIterator<Bytes, byte[]> numbered() {
+        return new StoreEntries<>(entries.between(null, null, 0, Long.MAX_VALUE).stream()
+                .map(each -> new KeyValue<>(WindowKey.of(each.key(), each.first(), (int) each.second()), each.value()))
+                .iterator());
     }
 
     @Override

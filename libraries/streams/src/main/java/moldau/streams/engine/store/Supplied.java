@@ -80,9 +80,16 @@ public final class Supplied {
     }
 
     /// Supplies window stores.
+    ///
+    /// @param showsLast whether windows that are exactly as old as the retention are still returned
     public record Windows(String name, Place place, ValueLayout layout, long retentionPeriod,
-            long windowSize, boolean retainDuplicates, Order order)
+            long windowSize, boolean retainDuplicates, Order order, boolean showsLast)
             implements WindowBytesStoreSupplier {
+        public Windows(String name, Place place, ValueLayout layout, long retentionPeriod, long windowSize,
+                boolean retainDuplicates, Order order) {
+            this(name, place, layout, retentionPeriod, windowSize, retainDuplicates, order, false);
+        }
+
         /// Returns this supplier, wrapped as a [HeadersBytesStoreSupplier] if its stores keep headers.
         public WindowBytesStoreSupplier marked() {
             return layout == ValueLayout.HEADERS ? new WindowsWithHeaders(this) : this;
@@ -91,7 +98,7 @@ public final class Supplied {
         @Override
         public WindowStore<Bytes, byte[]> get() {
             return place == Place.MEMORY
-                    ? new MemoryWindows(name, retentionPeriod, windowSize, retainDuplicates)
+                    ? new MemoryWindows(name, shownMs(retentionPeriod, showsLast), windowSize, retainDuplicates)
                     : DiskStores.windows(this);
         }
 
@@ -107,8 +114,14 @@ public final class Supplied {
     }
 
     /// Supplies session stores.
+    ///
+    /// @param showsLast whether sessions that are exactly as old as the retention are still returned
     public record Sessions(String name, Place place, ValueLayout layout, long retentionPeriod,
-            Order order) implements SessionBytesStoreSupplier {
+            Order order, boolean showsLast) implements SessionBytesStoreSupplier {
+        public Sessions(String name, Place place, ValueLayout layout, long retentionPeriod, Order order) {
+            this(name, place, layout, retentionPeriod, order, false);
+        }
+
         /// Returns this supplier, wrapped as a [HeadersBytesStoreSupplier] if its stores keep headers.
         public SessionBytesStoreSupplier marked() {
             return layout == ValueLayout.AGGREGATED ? new SessionsWithHeaders(this) : this;
@@ -117,7 +130,7 @@ public final class Supplied {
         @Override
         public SessionStore<Bytes, byte[]> get() {
             return place == Place.MEMORY
-                    ? new MemorySessions(name, retentionPeriod) : DiskStores.sessions(this);
+                    ? new MemorySessions(name, shownMs(retentionPeriod, showsLast)) : DiskStores.sessions(this);
         }
 
         @Override
@@ -216,6 +229,30 @@ public final class Supplied {
         public String metricsScope() {
             return inner.metricsScope();
         }
+    }
+
+    /// Returns the supplier of the same stores that keep windows a millisecond longer. A longer retention could change
+    /// the segments of existing stores. A program's own supplier is returned as it is.
+    public static WindowBytesStoreSupplier showingLast(WindowBytesStoreSupplier supplier) {
+        return switch (supplier) {
+            case Windows it -> new Windows(it.name, it.place, it.layout, it.retentionPeriod, it.windowSize,
+                    it.retainDuplicates, it.order, true);
+            case WindowsWithHeaders it -> new WindowsWithHeaders((Windows) showingLast(it.inner));
+            default -> supplier;
+        };
+    }
+
+    /// The same for sessions.
+    public static SessionBytesStoreSupplier showingLast(SessionBytesStoreSupplier supplier) {
+        return switch (supplier) {
+            case Sessions it -> new Sessions(it.name, it.place, it.layout, it.retentionPeriod, it.order, true);
+            case SessionsWithHeaders it -> new SessionsWithHeaders((Sessions) showingLast(it.inner));
+            default -> supplier;
+        };
+    }
+
+    private static long shownMs(long retentionMs, boolean showsLast) {
+        return Times.sum(retentionMs, showsLast ? 1 : 0);
     }
 
     /// Two segments or more cover the retention; none is shorter than a minute.

@@ -19,8 +19,10 @@ import moldau.streams.state.VersionedRecord;
 import moldau.streams.state.VersionedRecordIterator;
 
 /// The serde and change-logging layer of a versioned store. It has no cache, because every write is a separate version.
+///
+/// Compaction keeps only the last record of a key. So that record is always the key's newest version or tombstone.
 final class TypedVersions<K, V>
-        implements VersionedKeyValueStore<K, V>, TypedLifecycle.Store {
+        implements VersionedKeyValueStore<K, V>, TypedLifecycle.Store, StoreRewrite.Source {
     private final boolean logging;
     private final Keys<K> keys;
     private final ElementFormat.Timestamped<V> format;
@@ -54,16 +56,59 @@ final class TypedVersions<K, V>
         Bytes bytes = keys.write(key);
         byte[] valueBytes = format.valueBytes(value, lifecycle.context().headers());
         long validTo = timed().put(bytes, valueBytes, timestamp);
-        if (logging) lifecycle.context().log(name(), bytes.get(), valueBytes, timestamp, null);
+        log(bytes, new VersionRow.Version(timestamp, valueBytes), validTo);
         return validTo;
     }
 
+    /// It puts a tombstone, because the inner store's `delete` does not say what became of it.
     @Override
     public VersionedRecord<V> delete(K key, long timestamp) {
         Bytes bytes = keys.write(key);
-        byte[] before = timed().delete(bytes, timestamp);
-        if (logging) lifecycle.context().log(name(), bytes.get(), null, timestamp, null);
-        return record(before);
+        byte[] before = lifecycle.inner().get(bytes, timestamp);
+        long[] validTo = new long[1];
+        lifecycle.context().meters(name())
+                .time("delete", () -> validTo[0] = lifecycle.inner().put(bytes, null, timestamp));
+        log(bytes, new VersionRow.Version(timestamp, null), validTo[0]);
+        return validTo[0] == PUT_RETURN_CODE_NOT_PUT ? null : record(before);
+    }
+
+    /// @param validTo what the inner store has answered to the put
+    private void log(Bytes key, VersionRow.Version version, long validTo) {
+        if (!logging || validTo == PUT_RETURN_CODE_NOT_PUT) return;
+        log(key, version);
+        if (validTo != PUT_RETURN_CODE_VALID_TO_UNDEFINED) log(key, newest(key, validTo));
+    }
+
+    private void log(Bytes key, VersionRow.Version version) {
+        lifecycle.context().log(name(), key.get(), version.value(), version.begin(), null);
+    }
+
+    /// Returns the newest version of a key, which may be a tombstone.
+    ///
+    /// @param from the time of any of its versions
+    private VersionRow.Version newest(Bytes key, long from) {
+        VersionedBytesStore inner = lifecycle.inner();
+        if (inner instanceof DiskVersions disk) return disk.newestVersion(key);
+        if (inner.get(key) instanceof byte[] latest) {
+            return new VersionRow.Version(Longs.at(latest, 0), ValueLayout.TIMESTAMPED.value(latest));
+        }
+        // A custom store tells when the next version begins only in its answer to a put, so each is put once more.
+        for (long time = from; ; ) {
+            long next = inner.put(key, ValueLayout.TIMESTAMPED.value(inner.get(key, time)), time);
+            if (next <= time) return new VersionRow.Version(time, null);
+            time = next;
+        }
+    }
+
+    /// Versions before the history retention are left out. A restore would reject them, and after a compaction they
+    /// would be all that their keys have.
+    @Override
+    public StoreRewrite rewrite() {
+        if (!(inner() instanceof DiskVersions disk)) return null;
+        return StoreRewrite.of(disk.rows(), row -> {
+            Bytes key = DiskVersions.keyOf(row.key);
+            for (VersionRow.Version each : disk.restorable(row)) log(key, each);
+        }, _ -> false);
     }
 
     @Override

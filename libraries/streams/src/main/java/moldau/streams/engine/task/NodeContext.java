@@ -4,7 +4,10 @@ package moldau.streams.engine.task;
 /// gives to a processor is one.
 public interface NodeContext {
     /// Counts a record that is skipped because of its key, value or time.
-    void dropped();
+    void dropped(Drop why);
+
+    /// Says in `init` that the processor keeps results in a store until they are due. See [HeldChanges].
+    void defersResults();
 
     /// The record at work.
     RecordOrigin origin();

@@ -17,6 +17,7 @@ import moldau.streams.engine.config.StreamsSettings;
 import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.engine.store.StoreFiles;
+import moldau.streams.engine.store.StoreRewrite;
 import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
@@ -25,6 +26,8 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.PunctuationType;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs a sub-topology for one partition number. Records are queued with [#add], processed one at a time in timestamp
 /// order, and written to a [TaskOutput].
@@ -32,6 +35,8 @@ import moldau.streams.processor.TaskId;
 /// A task is passive. One thread opens its stores, restores them, activates it, and then calls [#process] and
 /// [#punctuate] with the current time. A task that is not activated serves as a standby.
 public final class StreamTask {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamTask.class);
+
     private final TaskId id;
     private SubTopology sub;
     private final TaskEnvironment around;
@@ -46,7 +51,9 @@ public final class StreamTask {
     final Map<String, Long> notes = new HashMap<>();
     final Punctuations punctuations = new Punctuations(this);
     final TaskStores stores;
+    final HeldChanges changes;
     final ExceptionHandlers failures;
+    private final DropSummary drops;
     private final Map<TopicPartition, PartitionInput> byPartition = new HashMap<>();
     private PartitionInput[] inlets = {};
     /// The non-empty input queues, ordered by the timestamp of their head record.
@@ -77,6 +84,8 @@ public final class StreamTask {
         this.idleMsMax = isGlobal() ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
                 : around.config().getLong(StreamsSettings.MAX_TASK_IDLE_MS.key());
         this.meters = new TaskMeters(around.metrics(), id);
+        this.changes = new HeldChanges(output, id.partition());
+        this.drops = new DropSummary(id);
         this.stores = new TaskStores(this, sub, around);
         this.failures = new ExceptionHandlers(this, around.config());
     }
@@ -157,6 +166,12 @@ public final class StreamTask {
     /// be committed: closing the task deletes that store, and the next opening restores it.
     public CorruptStoreException corruption() {
         return stores.corruption();
+    }
+
+    /// Logs a tombstone for the key of a record that is in a store's changelog, if the store lacks that key.
+    public void logIfDeleted(String store, StoreRewrite rewrite, ConsumerRecord<byte[], byte[]> logged) {
+        if (logged.key() == null || logged.value() == null || !rewrite.lacks(logged.key())) return;
+        stores.log(store, logged.key(), null, logged.timestamp(), null);
     }
 
     /// Marks a store's files for deletion when the task closes.
@@ -364,6 +379,16 @@ public final class StreamTask {
         return punctuations.nextWallClockMs();
     }
 
+    void dropped(Drop why) {
+        meters.dropped();
+        drops.count(why);
+    }
+
+    /// Logs what the task has skipped, unless it has done so recently.
+    public void reportDrops(long nowMs) {
+        if (drops.takeLineIfDue(nowMs) instanceof String line) LOG.warn(line);
+    }
+
     void wantCommit() {
         commitWanted = true;
         progressed = true;
@@ -395,6 +420,22 @@ public final class StreamTask {
         pending.flushed();
     }
 
+    /// Whether changes of stores wait for [#sendHeldChanges], so that the stores must not be written yet.
+    public boolean holdsChanges() {
+        return changes.bytes() > 0;
+    }
+
+    /// Sends the [HeldChanges]. The brokers must have acknowledged all that was sent up to [#prepareCommit].
+    ///
+    /// @return whether there were any
+    public boolean sendHeldChanges() {
+        try {
+            return changes.send();
+        } catch (Exception thrown) {
+            throw failed("write its changelogs", thrown);
+        }
+    }
+
     /// Returns the offsets to commit, or an empty map if nothing has happened since [#committed].
     public Map<TopicPartition, OffsetAndMetadata> committable() {
         if (!progressed) return Map.of();
@@ -416,13 +457,14 @@ public final class StreamTask {
     /// Records that all writes are permanently in the changelogs, up to these offsets. Each persistent store then
     /// atomically writes its buffered changes and its offset.
     public void logged(Map<TopicPartition, Long> offsets) {
+        assert !holdsChanges() : "the stores of " + id + " would be ahead of their changelogs";
         stores.logged(offsets);
         stores.persist();
     }
 
-    /// Returns the heap size of the persistent stores' writes that are buffered until [#logged].
+    /// Returns the heap size of the stores' changes that are buffered until [#logged].
     public long uncommittedBytes() {
-        return stores.uncommittedBytes();
+        return stores.uncommittedBytes() + changes.bytes();
     }
 
     /// Whether the files contain no uncommitted writes, so that they can be reused after an abort.
@@ -461,6 +503,8 @@ public final class StreamTask {
     public void deactivate() {
         Cleanup cleanup = new Cleanup();
         closeProcessors(cleanup);
+        if (drops.takeLine() instanceof String line) LOG.warn(line);
+        changes.discard();
         meters.deactivate();
         byPartition.clear();
         inlets = new PartitionInput[0];

@@ -22,6 +22,11 @@ public interface TaskOutput {
         send(topic, partition, key, value, timestampMs, headers);
     }
 
+    /// Whether a crash can lose a record and keep one that was sent later to another topic.
+    default boolean mayLoseSomeRecords() {
+        return false;
+    }
+
     /// How many partitions a topic has.
     ///
     /// @throws moldau.streams.errors.StreamsException if there is no such topic

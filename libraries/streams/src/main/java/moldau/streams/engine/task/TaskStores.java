@@ -392,9 +392,8 @@ final class TaskStores implements StoreContext {
         StorePosition position = logsPositions ? positions.get(store) : null;
         if (position != null) advance(position);
         assert key != null : "a change of " + store + " without a key cannot be compacted";
-        around.output().send(
-                changelog.name(), task.id().partition(), key, value, timestampMs,
-                position == null ? headers : position.stamp(headers));
+        task.changes.log(
+                changelog.name(), key, value, timestampMs, position == null ? headers : position.stamp(headers));
     }
 
     @Override
@@ -472,7 +471,7 @@ final class TaskStores implements StoreContext {
 
     @Override
     public void expired(String store) {
-        task.meters.dropped();
+        task.dropped(Drop.LATE);
     }
 
     @Override

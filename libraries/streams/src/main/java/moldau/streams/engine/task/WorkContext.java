@@ -226,8 +226,13 @@ final class WorkContext implements ProcessorContext<Object, Object>,
     }
 
     @Override
-    public void dropped() {
-        task.meters.dropped();
+    public void dropped(Drop why) {
+        task.dropped(why);
+    }
+
+    @Override
+    public void defersResults() {
+        task.changes.holdUntilCommits();
     }
 
     @Override

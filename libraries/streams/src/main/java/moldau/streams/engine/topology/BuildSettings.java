@@ -1,11 +1,11 @@
 package moldau.streams.engine.topology;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.streams.StreamsConfig;
 import moldau.streams.TopologyConfig;
+import moldau.streams.errors.TopologyException;
 import moldau.streams.processor.ConnectedStoreProvider;
 import moldau.streams.processor.api.FixedKeyProcessorSupplier;
 import moldau.streams.processor.api.ProcessorSupplier;
@@ -21,6 +21,7 @@ import moldau.streams.processor.api.ProcessorWrapper;
 /// @param stores the settings for DSL stores, which override the application's
 public record BuildSettings(String topologyName, ProcessorWrapper wrapper, boolean wantsExplicitNames,
         boolean hasFormerNames, boolean distrustsProcessors, Map<String, Object> stores) {
+    private static final String NO_WRAPPER = ".streams.processor.internals.NoOpProcessorWrapper";
 
     /// Returns the defaults, for a topology that is built without a `TopologyConfig`.
     public static BuildSettings none() {
@@ -52,15 +53,15 @@ public record BuildSettings(String topologyName, ProcessorWrapper wrapper, boole
         return all;
     }
 
-    /// Returns the application's settings that have no effect, because the topology was built without them.
-    List<String> missedOf(StreamsConfig application) {
-        List<String> missed = new ArrayList<>();
-        if (wrapper == null && application.originals().get(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG) != null) {
-            missed.add(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG);
-        }
-        String explicit = StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG;
-        if (!wantsExplicitNames && application.getBoolean(explicit)) missed.add(explicit);
-        return missed;
+    /// @throws TopologyException if the application names a wrapper that the topology was built without. It may be what
+    ///     masks or encrypts records
+    void checkWrapperOf(StreamsConfig application) {
+        Object named = application.originals().get(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG);
+        // Spring Cloud Stream passes the defaults of Kafka Streams, among them the wrapper that does nothing.
+        if (wrapper != null || named == null || named.toString().strip().endsWith(NO_WRAPPER)) return;
+        throw new TopologyException(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG + " is set, but the topology was built"
+                + " without it, so no processor is wrapped. Also pass the settings to the StreamsBuilder or Topology,"
+                + " as new TopologyConfig(new StreamsConfig(settings)), or remove the setting.");
     }
 
     /// The same node, with the wrapper around its processors.

@@ -16,14 +16,10 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.TopologyDescription;
 import moldau.streams.errors.TopologyException;
 import moldau.streams.state.StoreBuilder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A topology under construction: its nodes and stores, and the DSL's repartition topics, copartition groups and source
 /// changelogs. Each addition is validated immediately, so that an exception points at the call that caused it.
 public class TopologyDraft {
-    private static final Logger LOG = LoggerFactory.getLogger(TopologyDraft.class);
-
     private final Map<String, TopologyNode> nodes = new LinkedHashMap<>();
     private final Map<String, Shared> stores = new LinkedHashMap<>();
     private final Map<String, GlobalStore> globalStores = new LinkedHashMap<>();
@@ -33,6 +29,7 @@ public class TopologyDraft {
     private final Map<String, String> readBy = new HashMap<>();
     private final BuildSettings settings;
     private final FormerNames formerNames = new FormerNames();
+    private Runnable namesCheck = () -> { };
     private volatile boolean isPlanned;
 
     public TopologyDraft(BuildSettings settings) {
@@ -243,17 +240,19 @@ public class TopologyDraft {
         return this;
     }
 
+    /// Sets what refuses generated names, for an application that forbids them and has not told the builder.
+    public void checksNamesBy(Runnable check) {
+        namesCheck = check;
+    }
+
     /// Divides the topology into sub-topologies, and resolves their topic names.
     ///
     /// @param clusterTopics names of topics that exist, for sources with patterns
     public TopologyPlan plan(StreamsConfig config, Collection<String> clusterTopics) {
         if (!isPlanned) {
             formerNames.checkNotTooLate(this, config);
-            for (String missed : settings.missedOf(config)) {
-                LOG.warn("{} has no effect, because it applies while a topology is built. Also pass the settings to"
-                        + " the StreamsBuilder or Topology, as new TopologyConfig(new StreamsConfig(settings)).",
-                        missed);
-            }
+            settings.checkWrapperOf(config);
+            if (config.getBoolean(StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG)) namesCheck.run();
             isPlanned = true;
         }
         return new Planning(this, config, clusterTopics).plan();

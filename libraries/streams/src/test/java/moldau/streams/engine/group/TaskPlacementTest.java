@@ -38,6 +38,7 @@ class TaskPlacementTest {
         final Map<Integer, Map<TaskId, Long>> state = new HashMap<>();
         AssignmentRules rules = new AssignmentRules(10_000, 2, 0, List.of());
         final Map<Integer, Announcement.Mood> moods = new HashMap<>();
+        final Map<Integer, StoreNames> stores = new HashMap<>();
         final Map<Integer, Set<TaskId>> had = new HashMap<>();
         final Map<Integer, Directions.Leave> answers = new HashMap<>();
         final Map<String, Set<TaskId>> coming = new HashMap<>();
@@ -83,7 +84,8 @@ class TaskPlacementTest {
             for (TaskId each : running.getOrDefault(member, Set.of())) sums.put(each, ThreadSubscription.RUNNING);
             Map<String, String> tags = new Announcement(moods.getOrDefault(process, Announcement.Mood.WORKING),
                     had.getOrDefault(process, Set.of()), ready.getOrDefault(member, Set.of()),
-                    coming.getOrDefault(member, Set.of()), "", "").tags();
+                    coming.getOrDefault(member, Set.of()), "", "",
+                    stores.getOrDefault(process, StoreNames.UNTOLD)).tags();
             tags.put("zone", "z" + process % 2);
             return new ThreadMember(member, new ThreadSubscription(new UUID(0, process), "", sums, (byte) 0, 0, tags),
                     owned.getOrDefault(member, Set.of()));
@@ -365,5 +367,36 @@ class TaskPlacementTest {
             assertTrue(group.most() - group.least() <= 3, "uneven, seed " + seed + ": "
                     + group.least() + " to " + group.most());
         }
+    }
+
+    @Test
+    void aTaskLeavesAnInstanceForOneWithoutItsNewStoreOnlyWhenItMust() {
+        Group group = new Group().with(1, 4, true);
+        group.stores.put(1, StoreNames.of(Map.of(0, List.of("counts", "added"))));
+        group.stores.put(2, StoreNames.of(Map.of(0, List.of("counts"))));
+        group.thread("new", 1);
+        group.settle();
+
+        group.thread("old", 2);
+        for (int round = 0; round < 5; round++) group.shareOut();
+        assertEquals(Set.of(), group.at(2));
+
+        group.moods.put(1, Announcement.Mood.LEAVING);
+        for (int round = 0; round < 5; round++) group.shareOut();
+        assertEquals(4, group.at(2).size());
+    }
+
+    @Test
+    void anInstanceWithANewStoreGetsItsShare() {
+        Group group = new Group().with(1, 4, true);
+        group.stores.put(1, StoreNames.of(Map.of(0, List.of("counts"))));
+        group.stores.put(2, StoreNames.of(Map.of(0, List.of("counts", "added"))));
+        group.thread("old", 1);
+        group.settle();
+
+        group.thread("new", 2);
+        group.settle();
+
+        assertEquals(2, group.at(2).size());
     }
 }

@@ -2,6 +2,7 @@ package moldau.streams.engine.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -12,6 +13,7 @@ import moldau.streams.StreamsBuilder;
 import moldau.streams.StreamsConfig;
 import moldau.streams.TopologyDrafts;
 import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.StreamsRebalancingException;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.processor.TaskId;
 import moldau.streams.query.FailureReason;
@@ -116,5 +118,23 @@ class OwnTasksTest {
         assertEquals(Map.of(), queries.queryWhileStarting(all).getPartitionResults());
         assertEquals(FailureReason.NOT_PRESENT, queries.queryWhileStarting(all.withPartitions(Set.of(1)))
                 .getPartitionResults().get(1).getFailureReason());
+    }
+
+    @Test
+    void aQueryFailsWithTheReasonWhileTheGroupCannotBeDescribed() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("prices", Materialized.as("latest"));
+        TopologyPlan plan = TopologyDrafts.draftOf(builder.build()).plan(
+                new StreamsConfig(Map.of("application.id", "shop", "bootstrap.servers", "localhost:1")), List.of());
+        InstanceQueries queries = new InstanceQueries(() -> plan, new Hosts(""), Map::of,
+                () -> own.list(List.of()), Map::of, IsolationLevel.READ_UNCOMMITTED);
+        own.assigned(1, Set.of(TASK), Set.of());
+        own.ended(1);
+
+        own.cannotBeDescribed("Describe is denied.");
+
+        var failure = assertThrows(StreamsRebalancingException.class, () -> queries.partitions("latest", false));
+        assertTrue(failure.getMessage().endsWith("Describe is denied."), failure.getMessage());
+        assertTrue(own.needsDescription());
     }
 }

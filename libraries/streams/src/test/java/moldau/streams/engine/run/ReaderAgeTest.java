@@ -24,12 +24,13 @@ class ReaderAgeTest {
     }
 
     @Test
-    void aFirstRestorationAgesOnlyWhileItStalls() {
+    void aFirstRestorationAgesFromItsFirstRecordUntilItHasCaughtUp() {
         var age = new ReaderAge(0, 0, true);
         age.sampled(1_000, 0);
         assertEquals(0, age.read(10, 1, 50_000));
         assertEquals(1_000, age.read(20, 1, 51_000));
-        age.read(20, 0, 98_000);
-        assertEquals(48_000, age.read(30, 1, 99_000));
+        age.sampled(1_000, 98_000);
+        assertEquals(49_000, age.read(1_000, 1, 99_000));
+        assertEquals(2_000, age.read(1_010, 1, 100_000));
     }
 }

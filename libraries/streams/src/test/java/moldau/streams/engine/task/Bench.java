@@ -27,6 +27,8 @@ import moldau.streams.processor.TaskId;
 public final class Bench implements TaskOutput {
     final List<String> sent = new ArrayList<>();
     final List<ConsumerRecord<byte[], byte[]>> logged = new ArrayList<>();
+    /// Whether the task is to reckon with a crash that loses results, as under at-least-once.
+    boolean mayLoseSomeRecords;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final File directory;
     private final Map<String, Object> settings = new HashMap<>();
@@ -109,6 +111,11 @@ public final class Bench implements TaskOutput {
         } else {
             sent.add(topic + ":" + new String(value));
         }
+    }
+
+    @Override
+    public boolean mayLoseSomeRecords() {
+        return mayLoseSomeRecords;
     }
 
     @Override
