@@ -748,6 +748,14 @@ sections:
         since: 0.7.0
         purpose: A store that restores large values compresses its tables, which Kafka Streams does not by default.
         apache: Its RocksDB reads them, and writes new tables without compression.
+      - names: [The key `streamtime` beside the offsets of a versioned Streams store]
+        since: 2.0.0
+        purpose: The store's stream time, so that it rejects the same late versions after a restart as a restore does.
+        apache: It ignores it.
+      - names: [The client tag `moldau.stores` of a Streams instance]
+        since: 2.0.0
+        purpose: Hashes of the instance's store names, so that no task moves away from its stores.
+        apache: It ignores it.
 
   - title: Retired extensions
     scanned: false
@@ -881,14 +889,6 @@ sections:
         since: 0.7.0
         purpose: Global stores may have missed tombstones. The next start rebuilds them.
         apache: It keeps the deleted keys.
-      - names: [streamtime in the column family offsets of a versioned store]
-        since: 2.0.0
-        purpose: The store's stream time, so that it rejects the same late versions after a restart as a restore does.
-        apache: It ignores it.
-      - names: [moldau.stores]
-        since: 2.0.0
-        purpose: A client tag with hashes of an instance's store names, so that no task moves away from its stores.
-        apache: It ignores it.
 
 # These names in the code only look like extensions.
 others: [
