@@ -216,6 +216,8 @@ public abstract class Consumer implements AutoCloseable {
     /// Closes the consumer. It makes the automatic commit if that is on, calls the listener, waits for pending commits,
     /// and leaves the group as `how` says. All steps run even if the thread is interrupted or a callback throws.
     ///
+    /// Of the last poll, the automatic commit covers only the records that an iterator has moved past.
+    ///
     /// @param timeout for all steps together; at most `request.timeout.ms` is used
     public abstract void close(Duration timeout, GroupMembershipOperation how);
 

@@ -22,10 +22,13 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.consumer.Shape;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.Api;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.HeartbeatRequest;
 import moldau.wire.message.JoinGroupRequest;
 import moldau.wire.message.LeaveGroupRequest;
+import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.OffsetCommitRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -297,6 +300,44 @@ class ConsumerInGroupTest {
         assertEquals(List.of(), told);
         poll();
         assertEquals(List.of("1", "2", "3"), told);
+    }
+
+    @Test
+    void aCommitByNameDoesNotReachTheSuccessorOfItsTopic() {
+        group.first.offer(Api.OFFSET_COMMIT, 9);
+        readAll("classic");
+        commit(2);
+        universe.run(2 * SECOND);
+        group.topicId = new Uuid(3, 4);
+
+        commit(3);
+        universe.run(SECOND);
+        poll();
+
+        assertEquals(List.of(2L), group.taken);
+        assertEquals(List.of("2", "3 UNKNOWN_TOPIC_ID"), told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 1", "10, 0"})
+    void commitsByNameShareOneCheckOfTheirTopicASecond(int version, int checks) {
+        group.first.offer(Api.OFFSET_COMMIT, version);
+        readAll("classic");
+        universe.run(SECOND);
+        int before = metadataRequests();
+
+        for (int i = 1; i <= 5; i++) {
+            commit(i);
+            universe.run(SECOND / 10);
+        }
+
+        assertEquals(5, group.taken.size());
+        assertEquals(checks, metadataRequests() - before);
+    }
+
+    private int metadataRequests() {
+        return ScriptedGroup.heard(group.first, MetadataRequest.class).size()
+                + ScriptedGroup.heard(group.second, MetadataRequest.class).size();
     }
 
     @Test

@@ -155,6 +155,25 @@ class MisdirectedClientTest {
         assertEquals("lab2", whoAnswers(admin, 2));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProducerFollowsSuchAClusterOnlyIfItsRecoveryStrategyIsSet(boolean isSet) {
+        if (isSet) settings.put("metadata.recovery.strategy", "rebootstrap");
+        settings.put("enable.idempotence", "false");
+        Producer producer = PlainProducer.open(world, settings);
+        producer.send(Event.of("t", null, new byte[1]));
+        universe.run(2 * SECOND);
+        one.identity = STRANGER;
+        two.identity = new Addressee("lab", 2);
+        one.disconnect();
+        two.disconnect();
+
+        producer.send(Event.of("t", null, new byte[1]));
+        universe.run(30 * SECOND);
+
+        assertEquals(isSet ? List.of(FIRST, STRANGER) : List.of(FIRST), writtenTo);
+    }
+
     @Test
     void brokersBehindOneAddressAreNotAskedForByTheirIds() {
         addressOfTwo = "one";

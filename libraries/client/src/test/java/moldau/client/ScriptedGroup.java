@@ -78,6 +78,8 @@ final class ScriptedGroup {
     /// Where the group goes on; -1 if it has committed nothing.
     long committed;
     int generation;
+    /// The id by which the metadata names the topic.
+    Uuid topicId = ID;
     /// Whether a join without a member id is answered with one alone (KIP-394).
     boolean givesIdFirst;
     private final ByteBuffer batch;
@@ -151,7 +153,7 @@ final class ScriptedGroup {
         return MetadataResponse.DEFAULT
                 .withBrokers(List.of(new MetadataResponse.Broker(1, "first", 9092, null),
                         new MetadataResponse.Broker(2, "second", 9092, null)))
-                .withTopics(List.of(MetadataResponse.Topic.DEFAULT.withName("t").withTopicId(ID).withPartitions(
+                .withTopics(List.of(MetadataResponse.Topic.DEFAULT.withName("t").withTopicId(topicId).withPartitions(
                         List.of(MetadataResponse.Partition.DEFAULT.withLeaderId(leader)
                                 .withLeaderEpoch(leader - 1 + furtherEpochs)))));
     }
@@ -178,6 +180,7 @@ final class ScriptedGroup {
     }
 
     private OffsetCommitResponse committed(OffsetCommitRequest request, short error) {
+        if (request.topics().isEmpty()) return OffsetCommitResponse.DEFAULT;
         if (error == Errors.NONE) taken.add(request.topics().getFirst().partitions().getFirst().committedOffset());
         return OffsetCommitResponse.DEFAULT.withTopics(List.of(OffsetCommitResponse.Topic.DEFAULT.withName("t")
                 .withTopicId(request.topics().getFirst().topicId())

@@ -188,6 +188,48 @@ class OwnClientsTest {
         producer.commitTransaction();
     }
 
+    /// With a second topic whose id the consumer does not know, the commit names both topics.
+    @Test
+    void aTransactionThatCommitsByNameChecksItsTopicFirst() throws Exception {
+        write(List.of("a", "b", "c"));
+        node.createTopic("other", 1);
+        try (var consumer = consumer("classic"); var producer = producer("transactional.id", "x")) {
+            consumer.assign(List.of(JOBS));
+            read(consumer, 3);
+            producer.initTransactions();
+            producer.beginTransaction();
+            replaceTopic();
+            var offsets = Map.of(
+                    JOBS, new OffsetAndMetadata(3), new TopicPartition("other", 0), new OffsetAndMetadata(0));
+            var refusal = assertThrows(KafkaException.class,
+                    () -> producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata()));
+            assertInstanceOf(UnknownTopicIdException.class, refusal.getCause());
+            producer.abortTransaction();
+        }
+    }
+
+    @Test
+    void clientsFailWhenAnotherClusterHasTakenTheAddressOfTheirs() throws Exception {
+        try (var first = Moldau.builder().topic("jobs", 1).start();
+                var producer = producer("bootstrap.servers", first.bootstrapServers());
+                var consumer = new KafkaConsumer<>(settings("bootstrap.servers", first.bootstrapServers(),
+                        "auto.offset.reset", "earliest"), new StringDeserializer(), new StringDeserializer())) {
+            producer.send(new ProducerRecord<>("jobs", "a")).get();
+            consumer.assign(List.of(JOBS));
+            read(consumer, 1);
+            int port = Integer.parseInt(first.bootstrapServers().replaceAll(".*:", ""));
+            first.stop();
+            try (var _ = Moldau.builder().topic("jobs", 1).port(port).start()) {
+                var unsent = assertThrows(ExecutionException.class,
+                        () -> producer.send(new ProducerRecord<>("jobs", "b")).get());
+                var unread = assertThrows(KafkaException.class, () -> read(consumer, 1));
+                for (Exception each : List.of(unsent, unread)) {
+                    assertTrue(each.getMessage().contains("has taken its address"), each.getMessage());
+                }
+            }
+        }
+    }
+
     @Test
     void aTransactionInAnotherClusterCommitsOffsetsByName() {
         write(List.of("a"));

@@ -200,6 +200,8 @@ public final class CallerClients implements AutoCloseable {
     private Map<String, String> consumerSettings(Map<String, String> changes) {
         var more = new HashMap<>(changes);
         more.put("auto.offset.reset", "earliest");
+        // The console shows the log as it is, and marks the records of open and aborted transactions.
+        more.putIfAbsent("isolation.level", "read_uncommitted");
         // Looking at a topic must not bring it back after its deletion.
         more.put("allow.auto.create.topics", "false");
         return settings(more);

@@ -77,12 +77,15 @@ final class ConsumerInstance {
         String protocol = given.text("group.protocol", "consumer").toLowerCase(Locale.ROOT);
         mayFallBack = !given.has("group.protocol");
         isClassic = protocol.equals("classic");
-        String reset = given.text("auto.offset.reset", "latest");
         // Only these settings are passed on. Others could name files or classes of the node.
-        settings = call.consumerSettings(Map.of("group.id", group, "group.protocol", protocol,
-                "auto.offset.reset", reset.replace("smallest", "earliest").replace("largest", "latest"),
+        var chosen = new HashMap<>(Map.of("group.id", group, "group.protocol", protocol,
                 "isolation.level", given.text("isolation.level", "read_committed"),
                 "fetch.min.bytes", "" + Math.max(1, bytesMin)));
+        if (given.has("auto.offset.reset")) {
+            chosen.put("auto.offset.reset",
+                    given.text("auto.offset.reset", "").replace("smallest", "earliest").replace("largest", "latest"));
+        }
+        settings = call.consumerSettings(chosen);
         slot = slots.take(call.caller().user());
         try {
             reader = new RecordReader(call.http().memory(), settings);

@@ -7,6 +7,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Terminal;
 import moldau.client.net.ClientLog;
+import moldau.client.net.MissingPlugins;
 
 /// The `moldau` command, and Kafka's scripts, whose name comes as the first word. What a command does
 /// is in its own class; here they only find their way.
@@ -28,6 +29,7 @@ public final class Main {
         // Log lines stay out of the commands' output. A node chooses its own stream again.
         ClientLog.silenceAll();
         LogStream.STANDARD_ERROR.choose();
+        MissingPlugins.skipAll();
     }
 
     /// The JDK's own `java.security` sets ten seconds, which would beat the option. A restarted pod's name is unknown

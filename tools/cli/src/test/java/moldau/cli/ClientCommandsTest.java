@@ -89,9 +89,14 @@ class ClientCommandsTest {
                 if (each.equals("withdrawn")) producer.abortTransaction();
                 if (each.equals("placed")) producer.commitTransaction();
             }
-            assertEquals("placed\n", ok("", "consume bids --from-beginning --exit -X isolation.level=read_committed"));
-            assertEquals("withdrawn\nplaced\nopen\n", ok("", "consume bids --exit -X auto.offset.reset=earliest"));
-            assertEquals("withdrawn\n", ok("", "consume bids -g new -n 1 -X auto.offset.reset=earliest"));
+            assertEquals("placed\n", ok("", "consume bids --from-beginning --exit"));
+            assertEquals("withdrawn\nplaced\nopen\n",
+                    ok("", "consume bids --exit -X auto.offset.reset=earliest -X isolation.level=read_uncommitted"));
+            assertEquals("placed\n", ok("", "consume bids -g new -n 1 -X auto.offset.reset=earliest"));
+            // Kafka's script has Kafka's default, and its group goes on after what it has printed.
+            String script = "kafka-console-consumer --topic bids --from-beginning --group script --max-messages ";
+            assertEquals("withdrawn\n", ok("", script + 1));
+            assertEquals("placed\nopen\n", ok("", script + 2));
             producer.abortTransaction();
         }
         for (String key : List.of("acks", "compression.type", "batch.size")) {

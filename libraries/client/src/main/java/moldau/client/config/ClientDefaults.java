@@ -10,7 +10,7 @@ public final class ClientDefaults {
     public static final int FETCH_MAX_WAIT_MS = 500;
     public static final int FETCH_MIN_BYTES = 1;
     public static final String GROUP_PROTOCOL = "classic";
-    public static final String ISOLATION_LEVEL = "read_uncommitted";
+    public static final String ISOLATION_LEVEL = "read_committed";
     public static final int MAX_PARTITION_FETCH_BYTES = 1_048_576;
     public static final int MAX_POLL_RECORDS = 500;
     public static final long METADATA_RECOVERY_REBOOTSTRAP_TRIGGER_MS = 300_000;

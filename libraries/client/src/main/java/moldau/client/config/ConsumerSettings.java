@@ -26,7 +26,8 @@ public final class ConsumerSettings {
     public static final Setting<String> AUTO_OFFSET_RESET =
             TABLE.add(ofString(ClientKeys.AUTO_OFFSET_RESET, "latest").limit(StartOffset.LIMIT)
                     .note("Where to begin without a committed offset: `latest`, `earliest`, "
-                            + "`none`, or a duration back as `by_duration:PT1H`."));
+                            + "`none`, or a duration back as `by_duration:PT1H`. Unless it is set, "
+                            + "`latest` applies only to a topic that the group begins to read."));
     public static final Setting<Boolean> CHECK_CRCS =
             TABLE.add(ofBoolean(ClientKeys.CHECK_CRCS, true).low()
                     .note("Whether checksums of batches are verified."));

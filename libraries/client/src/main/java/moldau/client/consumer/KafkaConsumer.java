@@ -212,6 +212,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     private ConsumerRecords<K, V> take(long deadlineNanos, Duration timeout) {
         var taken = new Taken<K, V>();
+        // A poll that a wakeup ends has shown all the same that the program is done with the one before.
+        engine.lastPoll().finish();
         patience.check();
         for (Duration left = timeout; engine.poll(left, taken) == 0 && !taken.hasAdvanced();) {
             patience.check();
@@ -221,7 +223,11 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         }
         ConsumerRecords<K, V> records = taken.records(engine);
         try {
-            return plugins.interceptors.consumed(records);
+            ConsumerRecords<K, V> shown = plugins.interceptors.consumed(records);
+            if (engine.commitsByItself() && shown != null && !shown.isEmpty()) {
+                engine.lastPoll().begin(shown.watch(records));
+            }
+            return shown;
         } catch (Throwable e) {
             // The program has not seen these records, so the positions are rewound to deliver them again.
             for (TopicPartition each : records.partitions()) {
@@ -550,6 +556,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     /// Closes the consumer. It makes the automatic commit if that is on, calls the listener, and leaves the group
     /// unless the options say otherwise. [#wakeup] does not affect this method or the code that it calls.
+    ///
+    /// Of the last poll, the automatic commit covers only the records that an iterator has moved past.
     @Override
     public void close(CloseOptions option) {
         shutDown(option);

@@ -53,6 +53,15 @@ public final class ClientFailure {
         else LOG.error("Client '{}' had an unexpected error", clientId, cause);
     }
 
+    /// Fails the client, because it must not go on.
+    ///
+    /// @return what the request that has found this out fails with
+    RuntimeException end(RuntimeException cause) {
+        if (world == null) return cause;
+        world.fail(cause);
+        return exception();
+    }
+
     /// @param listener runs after a failure, when the event loop has stopped; again if it runs out of memory
     public void onFailure(Runnable listener) {
         listeners.add(listener);

@@ -30,6 +30,13 @@ final class KnownBrokers {
         return brokers.computeIfAbsent(address, _ -> new Addressee(clusterId, Addressee.ANY_NODE));
     }
 
+    /// Returns the id of the cluster that has sent a response, if that is not the known one; else null.
+    String otherCluster(Response response) {
+        if (clusterId == null || !(response instanceof MetadataResponse it)) return null;
+        return it.clusterId() == null || it.clusterId().isEmpty() || it.clusterId().equals(clusterId) ? null
+                : it.clusterId();
+    }
+
     /// Callable from any thread.
     boolean isMisdirected(Endpoint address) {
         return misdirected.contains(address);

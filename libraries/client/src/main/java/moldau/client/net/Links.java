@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
@@ -14,6 +15,7 @@ import java.util.function.IntPredicate;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
+import moldau.base.Printable;
 import moldau.base.Random;
 import moldau.base.SteppedWorld;
 import moldau.base.World;
@@ -72,6 +74,9 @@ public final class Links implements AutoCloseable {
     private boolean searchesEagerly = true;
     /// Whether connections ask for the cluster and the broker that they mean.
     private boolean checksBrokers;
+    /// Whether the user has asked for `metadata.recovery.strategy`, by which Kafka's clients follow another cluster.
+    private boolean hasRecoveryStrategy;
+    private volatile boolean staysWithCluster;
     private final KnownBrokers known = new KnownBrokers();
     /// Counts the connections of [#askWhoeverIsAt], to give each a key of its own.
     private final AtomicLong strangers = new AtomicLong();
@@ -87,6 +92,8 @@ public final class Links implements AutoCloseable {
     private String nodePass;
     /// What a broker last said of the cluster's features.
     private volatile ApiVersionsResponse greeting = ApiVersionsResponse.DEFAULT;
+    /// What each broker has last offered.
+    private final Map<Endpoint, ApiVersionsResponse> offers = new ConcurrentHashMap<>();
     private volatile boolean closed;
     private volatile boolean wasTurnedAway;
 
@@ -156,6 +163,7 @@ public final class Links implements AutoCloseable {
         // As in Apache Kafka, a client that may not return to its bootstrap servers does not check.
         links.checksBrokers &= links.patience.beginsAnew()
                 && settings.get(ConnectionSettings.METADATA_CLUSTER_CHECK_ENABLE);
+        links.hasRecoveryStrategy = settings.isGiven(ConnectionSettings.METADATA_RECOVERY_STRATEGY);
         links.nodePass = settings.given().get(NODE_PASS);
         if (links.nodePass != null) links.log.silence();
         try {
@@ -165,6 +173,12 @@ public final class Links implements AutoCloseable {
             throw e;
         }
         return links;
+    }
+
+    /// Makes the client fail when another cluster has replaced its own at the bootstrap addresses. Positions, producer
+    /// ids and unsent records belong to one cluster.
+    public void stayWithCluster() {
+        staysWithCluster = !hasRecoveryStrategy;
     }
 
     public List<Endpoint> bootstrap() {
@@ -297,8 +311,8 @@ public final class Links implements AutoCloseable {
     }
 
     /// Asks a bootstrap server at which another node has answered than was meant, whoever that is. The client learns
-    /// from its metadata first, and so follows if another cluster has replaced its own. The connection is a new one,
-    /// because the name may lead elsewhere each time.
+    /// from its metadata first, and so follows or fails if another cluster has replaced its own. The connection is a
+    /// new one, because the name may lead elsewhere each time.
     CompletableFuture<Response> askWhoeverIsAt(Endpoint at, Request request) {
         var terms = new Terms(Short.MAX_VALUE, requestTimeoutMs, _ -> true, " stranger " + strangers.incrementAndGet());
         CompletableFuture<Response> answer = request instanceof MetadataRequest ? ask(at, null, request, terms)
@@ -336,6 +350,10 @@ public final class Links implements AutoCloseable {
             @Override
             public void answered(Response response, int version) {
                 if (response != null) tally.answered(nowNanos() - askedNanos);
+                if (!isChecked && staysWithCluster && known.otherCluster(response) instanceof String other) {
+                    answer.completeExceptionally(failure.end(replaced(at, other)));
+                    return;
+                }
                 if (isChecked) known.answered(at);
                 if (checksBrokers) known.learn(response);
                 requestLog.answered(at, request, response);
@@ -363,6 +381,12 @@ public final class Links implements AutoCloseable {
             if (role != null) overdue.watch(link);
         });
         return answer;
+    }
+
+    private static Refused replaced(Endpoint at, String otherCluster) {
+        return new Refused(Errors.INCONSISTENT_CLUSTER_ID, at.toString(), "no broker of this client's cluster responds,"
+                + " and cluster " + Printable.escape(otherCluster) + " has taken its address. To continue with such a"
+                + " cluster, set metadata.recovery.strategy=rebootstrap");
     }
 
     /// A task can overtake another when the loop's mailbox is full. Requests must not, or an older offset commit could
@@ -437,12 +461,21 @@ public final class Links implements AutoCloseable {
     private WatchedLink link(Endpoint at, String way) {
         return links.computeIfAbsent(at + way, _ -> new WatchedLink(at, new Link(
                 new Link.Way(network, loop, world.clock(), clientId, requestTimeoutMs),
-                new ClientManner(patience, world.random(), tally, spares, this::greeted, nodePass), at),
+                new ClientManner(patience, world.random(), tally, spares, it -> greeted(at, it), nodePass), at),
                 world.clock()));
     }
 
-    private void greeted(ApiVersionsResponse answer) {
+    private void greeted(Endpoint at, ApiVersionsResponse answer) {
+        offers.put(at, answer);
         if (answer.finalizedFeaturesEpoch() >= greeting.finalizedFeaturesEpoch()) greeting = answer;
+    }
+
+    /// Whether the broker at an address is known to accept this version of an API.
+    public boolean offers(Endpoint at, Api api, int version) {
+        for (var each : offers.getOrDefault(at, ApiVersionsResponse.DEFAULT).apiKeys()) {
+            if (each.apiKey() == api.key()) return each.maxVersion() >= version;
+        }
+        return false;
     }
 
     /// At which level the cluster has a feature, as far as a broker has said; 0 without it.

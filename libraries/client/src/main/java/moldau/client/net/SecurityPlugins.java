@@ -34,7 +34,6 @@ import moldau.wire.sasl.Bearer;
 import moldau.wire.sasl.Credentials;
 import moldau.wire.sasl.Jaas;
 import moldau.wire.sasl.Mechanism;
-import org.slf4j.LoggerFactory;
 
 /// Loads the custom classes that a client's settings name for TLS and SASL.
 final class SecurityPlugins {
@@ -187,20 +186,23 @@ final class SecurityPlugins {
                 && entry.options().keySet().stream().noneMatch(name -> name.startsWith("extension_"))
                 && Stream.of(SecuritySettings.SASL_OAUTHBEARER_JWT_RETRIEVER_CLASS,
                         SecuritySettings.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS)
-                        .map(setting -> NamedClass.find(settings.get(setting)))
+                        .map(this::find)
                         .allMatch(part -> part == null || part.getPackageName().equals(ours));
     }
 
-    /// Instantiates the class that a setting names, or returns null. A missing class only causes a warning, because
-    /// Moldau's commands are often given the configuration files of other programs.
+    /// Instantiates the class that a setting names, or returns null as [#find] does.
     private <T> T named(Setting<String> setting, Class<T> kind) {
+        Class<?> found = find(setting);
+        return found == null ? null : NamedClass.instance(NamedClass.of(setting.key(), found, kind));
+    }
+
+    /// Returns null if the setting names no class, or one that [MissingPlugins] lets the client do without.
+    private Class<?> find(Setting<String> setting) {
         String name = settings.find(setting).orElse("");
         if (name.isEmpty()) return null;
-        Object found = values.get(setting.key()) instanceof Class<?> given ? given : NamedClass.find(name);
-        if (found != null) return NamedClass.instance(NamedClass.of(setting.key(), found, kind));
-        LoggerFactory.getLogger(SecurityPlugins.class).warn(
-                "{} names {}, which is not on the class path. The client continues without it.", setting.key(), name);
-        return null;
+        Class<?> found = values.get(setting.key()) instanceof Class<?> given ? given : NamedClass.find(name);
+        if (found == null) MissingPlugins.handle(setting.key(), name);
+        return found;
     }
 
     void close() {

@@ -17,7 +17,7 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Facts of Apache Kafka 4.3 about its settings, a line each: key, type, default, valid values,
-/// importance, whether internal, update mode.
+/// importance, whether internal, update mode. Only the default of `isolation.level` is ours.
 ///
 /// @param valid as Kafka's documentation shows it: `[0,...]`, `[1,...,9] or -1`, `[a, b]`
 record Fact(String key, String type, String preset, String valid, String importance,

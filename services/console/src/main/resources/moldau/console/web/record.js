@@ -130,16 +130,17 @@ function linkTo(topic, { partition, offset }) {
   return new URL(`messages?${query}`, location.href).href;
 }
 
+/** By default, both commands would pass over an aborted record, and wait at an open transaction. */
+const ALL_RECORDS = ['-X', 'isolation.level=read_uncommitted'];
+
 /** The range keeps the command from printing another record after this one has been deleted. */
 function consumeCommand(topic, { partition, offset, valueAs }) {
   const decoding = [...(valueAs?.format && reading.valueAs === 'auto' ? ['--decode'] : []), ...readingOptions()];
   if (decoding.length) decoding.push(...registryOptions());
-  return moldau('consume', topic, '-p', partition, '-o', `${offset}:${BigInt(offset) + 1n}`, ...decoding);
+  return moldau('consume', topic, '-p', partition, '-o', `${offset}:${BigInt(offset) + 1n}`, ...ALL_RECORDS, ...decoding);
 }
 
-/** By default, kcat would pass over an aborted record and print the next one. */
-const kcatCommand = (topic, { partition, offset }) =>
-  kcat('-C', '-t', topic, '-p', partition, '-o', offset, '-c', 1, '-X', 'isolation.level=read_uncommitted');
+const kcatCommand = (topic, { partition, offset }) => kcat('-C', '-t', topic, '-p', partition, '-o', offset, '-c', 1, ...ALL_RECORDS);
 
 /** What the drawer shows below its head. */
 export function whole(topic, record, sameKey) {

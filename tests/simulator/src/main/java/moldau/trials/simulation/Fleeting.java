@@ -146,6 +146,7 @@ final class Fleeting {
         consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
+                "isolation.level", "read_uncommitted",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),
                 "request.timeout.ms", "" + load.requestTimeoutMs()));
         consumer.assign(List.of(PARTITION));

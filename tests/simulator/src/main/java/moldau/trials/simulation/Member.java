@@ -62,6 +62,7 @@ final class Member implements Resident {
                 "bootstrap.servers", stage.bootstrap(),
                 "group.id", GROUP,
                 "auto.offset.reset", "earliest",
+                "isolation.level", "read_uncommitted",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),
                 "enable.auto.commit", "false",
                 "max.poll.interval.ms", "20000",

@@ -65,6 +65,7 @@ final class PipelineMember implements Resident {
                 "bootstrap.servers", stage.bootstrap(),
                 "group.id", Pipeline.GROUP,
                 "auto.offset.reset", "earliest",
+                "isolation.level", "read_uncommitted",
                 "enable.auto.commit", "false",
                 // A JoinGroup to a broker that has lost its power is given up only after this time.
                 "max.poll.interval.ms", "20000",

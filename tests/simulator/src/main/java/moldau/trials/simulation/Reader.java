@@ -39,6 +39,7 @@ final class Reader implements Resident {
         consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
+                "isolation.level", "read_uncommitted",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs()));
         consumer.assign(stage.partitions());

@@ -236,6 +236,7 @@ final class Tended {
         consumer = PlainConsumer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "auto.offset.reset", "earliest",
+                "isolation.level", "read_uncommitted",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),
                 "request.timeout.ms", "" + load.requestTimeoutMs()));
         known();

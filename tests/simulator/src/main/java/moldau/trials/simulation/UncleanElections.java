@@ -85,7 +85,7 @@ final class UncleanElections implements FocusScenario {
                 "delivery.timeout.ms", "" + stage.profile().load().deliveryTimeoutMs()));
         consumer = PlainConsumer.open(world,
                 Map.of("bootstrap.servers", stage.bootstrap(), "request.timeout.ms", timeoutMs,
-                "auto.offset.reset", "earliest"));
+                "auto.offset.reset", "earliest", "isolation.level", "read_uncommitted"));
         consumer.assign(List.copyOf(ledgers.keySet()));
         world.loops().data(0).insist(this::turn);
     }

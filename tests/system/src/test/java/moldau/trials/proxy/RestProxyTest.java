@@ -479,6 +479,17 @@ class RestProxyTest {
     }
 
     @Test
+    void aConsumerWithoutAPolicyGoesOnAtTheStartOfALogThatHasOvertakenIt() throws IOException {
+        String topic = create("overtaken", 1);
+        for (String each : List.of("0", "1", "2")) user.post(topic, each).expect(200);
+        admin.offsets().deleteRecords(Map.of(new TopicPartition("overtaken", 0), 2L)).await().all();
+        String instance = assigned("overtaken", "'auto.commit.enable':false");
+        user.post(instance + "/positions", "{'offsets':[{'topic':'overtaken','partition':0,'offset':1}]}").expect(204);
+
+        assertEquals("[2]", user.await("GET", instance + "/records", "value").column("value"));
+    }
+
+    @Test
     void aRequestThatItsCallerHasGivenUpTakesNoRecords() throws IOException {
         String topic = create("impatient", 1);
         String instance = assigned("impatient", "'auto.offset.reset':'earliest','auto.commit.enable':false");

@@ -98,7 +98,7 @@ final class KafkaConsoleConsumer {
         if (given.has("--from-beginning")) more.put("auto.offset.reset", "earliest");
         if (given.has("--group")) more.put("group.id", given.get("--group", ""));
         boolean isMember = !given.has("--partition") && (given.has("--group") || settings.containsKey("group.id"));
-        try (Consumer consumer = cluster.consumer(more);
+        try (Consumer consumer = Tool.consumer(cluster, more);
                 Waiting _ = Waiting.tell(terminal, consumer::waitingFor)) {
             Runnable betweenPolls = () -> {};
             if (!isMember) betweenPolls = begin(consumer, given, cluster);
@@ -113,7 +113,7 @@ final class KafkaConsoleConsumer {
         while ((countMax < 0 || count < countMax) && !stopping.isAsked()) {
             betweenPolls.run();
             List<Received> records = consumer.poll(WAIT);
-            print(consumer, records);
+            print(records);
             if (!records.isEmpty()) {
                 lastNs = System.nanoTime();
                 continue;
@@ -126,21 +126,16 @@ final class KafkaConsoleConsumer {
         }
     }
 
-    /// The consumer commits its position when it closes, also after a failure. So it goes back to the records that were
-    /// not printed, which the group then reads next.
-    private void print(Consumer consumer, List<Received> records) {
-        int done = 0;
+    /// The consumer commits only the records that this loop has passed, so the group reads the others next.
+    private void print(List<Received> records) {
         try {
-            for (; done < records.size() && (countMax < 0 || count < countMax); done++, count++) {
-                print(records.get(done));
+            for (Received each : records) {
+                if (count == countMax) return;
+                print(each);
+                count++;
             }
         } finally {
             terminal.out().flush();
-            Map<TopicPartition, Long> unprinted = new TreeMap<>();
-            for (Received each : records.subList(done, records.size())) {
-                unprinted.putIfAbsent(new TopicPartition(each.topic(), each.partition()), each.offset());
-            }
-            unprinted.forEach(consumer::seek);
         }
     }
 

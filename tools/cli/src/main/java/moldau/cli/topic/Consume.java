@@ -52,7 +52,8 @@ public final class Consume {
                 .value("-g,--group", "group", "join this consumer group, and continue at its committed offsets")
                 .value("--share", "group", "join this share group, which delivers each record to one of its members")
                 .value("-f,--format", "format", "the output format, such as '%t %p %o %k %v\\n'")
-                .flag("--committed", "read only committed records (isolation.level=read_committed), as -o csv does")), words);
+                .flag("--committed", "read only committed records (default); for all, pass"
+                        + " -X isolation.level=read_uncommitted")), words);
         if (given == null) return Exit.OK;
         check(given);
         Wanted wanted = Wanted.parse(given.words(), given.grammar());
@@ -111,8 +112,6 @@ public final class Consume {
         }
         var settings = new HashMap<String, String>();
         Session.choose(settings, given, "--committed", "isolation.level", "read_committed");
-        // A table has no place to say that a row was aborted.
-        if (given.all("--output").contains("csv")) cluster.prefer("isolation.level", "read_committed");
         try (Stopping stopping = Stopping.onSignal()) {
             var reading = new Reading(terminal, printer, stopping, max);
             if (given.has("--group")) asMember(reading, given, cluster, wanted, span, settings);
@@ -319,7 +318,7 @@ public final class Consume {
                     }
                     if (each.offset() < first) continue;
                     if (each.offset() < end && left > 0) {
-                        if (print(consumer, each, records)) left--;
+                        if (print(each)) left--;
                     } else {
                         unprinted.putIfAbsent(at, each.offset());
                     }
@@ -333,16 +332,12 @@ public final class Consume {
             else printer.flush();
         }
 
-        /// A group commits its positions as it leaves: where the registry fails, they go back to what is not printed.
-        private boolean print(PlainConsumer consumer, Received record, List<Received> polled) {
+        private boolean print(Received record) {
             try {
                 return printer.print(record);
             } catch (RegistryError e) {
-                // The records before this one count as printed, also those that wait for the header of a CSV file.
+                // A group commits the records before this one, also those that wait for the header of a CSV file.
                 printer.pause();
-                for (Received each : polled.subList(polled.indexOf(record), polled.size()).reversed()) {
-                    consumer.seek(new TopicPartition(each.topic(), each.partition()), each.offset());
-                }
                 throw e;
             }
         }

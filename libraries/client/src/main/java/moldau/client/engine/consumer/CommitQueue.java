@@ -72,6 +72,11 @@ final class CommitQueue {
         return !waiting.isEmpty();
     }
 
+    /// Returns the oldest commit that has not been sent. There has to be one.
+    Commit firstWaiting() {
+        return waiting.getFirst();
+    }
+
     /// Returns the next commit to send, or null if there is none or responses have to arrive first.
     Commit next() {
         while (!waiting.isEmpty() && waiting.peek().isDone) waiting.poll();

@@ -2,13 +2,17 @@ package moldau.client.engine.consumer;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.ClientEvent;
@@ -38,8 +42,13 @@ public final class CommittedOffsetLookup {
             if (each.wantsCommitted && !each.asking && nowMs >= each.notBeforeMs) missing.add(each);
         }
         if (missing.isEmpty()) return;
+        send(missing, request(missing), found -> resume(missing, found));
+    }
+
+    /// @param taker gets the response's offsets on the consumer's thread
+    private void send(List<ReadPosition> missing, OffsetFetchRequest request,
+            Consumer<Map<TopicPartition, OffsetFetchResponse.GroupPartition>> taker) {
         for (ReadPosition each : missing) each.asking = true;
-        OffsetFetchRequest request = request(missing);
         coordinator.find().whenComplete((at, unfound) -> {
             if (unfound != null) {
                 context.inbox().add(() -> failed(missing, unfound));
@@ -49,7 +58,7 @@ public final class CommittedOffsetLookup {
             context.links().ask(role, request, OffsetCommitter.BY_NAME_MAX).whenComplete((answer, why) -> {
                 if (why instanceof Unreachable) coordinator.forget(at);
                 context.inbox().add(why != null ? () -> failed(missing, why)
-                        : () -> answered(at, missing, (OffsetFetchResponse) answer));
+                        : () -> answered(at, missing, (OffsetFetchResponse) answer, taker));
             });
         });
     }
@@ -68,7 +77,8 @@ public final class CommittedOffsetLookup {
                 OffsetFetchRequest.Group.DEFAULT.withGroupId(context.groupId()).withTopics(rows)));
     }
 
-    private void answered(Endpoint at, List<ReadPosition> missing, OffsetFetchResponse answer) {
+    private void answered(Endpoint at, List<ReadPosition> missing, OffsetFetchResponse answer,
+            Consumer<Map<TopicPartition, OffsetFetchResponse.GroupPartition>> taker) {
         var found = new HashMap<TopicPartition, OffsetFetchResponse.GroupPartition>();
         for (var group : answer.groups()) {
             if (group.errorCode() != Errors.NONE) {
@@ -82,7 +92,12 @@ public final class CommittedOffsetLookup {
                 }
             }
         }
+        taker.accept(found);
+    }
+
+    private void resume(List<ReadPosition> missing, Map<TopicPartition, OffsetFetchResponse.GroupPartition> found) {
         Refused refusal = null;
+        var unread = new ArrayList<ReadPosition>();
         var resumed = new LinkedHashMap<TopicPartition, Long>();
         for (ReadPosition each : missing) {
             each.asking = false;
@@ -99,6 +114,8 @@ public final class CommittedOffsetLookup {
             } else if (row.committedOffset() >= 0) {
                 each.seek(row.committedOffset(), row.committedLeaderEpoch());
                 resumed.put(each.partition, row.committedOffset());
+            } else if (fetcher.hasDefaultReset()) {
+                unread.add(each);
             } else {
                 each.wantsCommitted = false;
             }
@@ -107,7 +124,31 @@ public final class CommittedOffsetLookup {
             context.log().tell(ClientEvent.POSITION_SET,
                     "Reading goes on at the offsets that group " + context.groupId() + " has committed: " + resumed);
         }
+        if (!unread.isEmpty()) send(unread, requestForAll(), all -> beginUnread(unread, all));
         if (refusal != null) throw refusal;
+    }
+
+    private OffsetFetchRequest requestForAll() {
+        return OffsetFetchRequest.DEFAULT.withGroups(List.of(
+                OffsetFetchRequest.Group.DEFAULT.withGroupId(context.groupId()).withTopics(null)));
+    }
+
+    /// A group that has read some of a topic reads the topic's other partitions from their start, because they may
+    /// have been added since. Offset 0 is no sign of reading: a group gets that in an empty partition when it begins.
+    private void beginUnread(List<ReadPosition> unread, Map<TopicPartition, OffsetFetchResponse.GroupPartition> all) {
+        var read = new HashSet<String>();
+        all.forEach((partition, row) -> {
+            if (row.committedOffset() > 0) read.add(partition.topic());
+        });
+        for (ReadPosition each : unread) {
+            each.asking = false;
+            if (!each.wantsCommitted) continue;
+            // An offset that was committed between the two requests is asked for again, as a stable one.
+            if (all.get(each.partition) instanceof OffsetFetchResponse.GroupPartition row
+                    && row.committedOffset() >= 0) holdBack(each);
+            else if (read.contains(each.partition.topic())) each.begin(AdminOffsets.EARLIEST);
+            else each.wantsCommitted = false;
+        }
     }
 
     private void failed(List<ReadPosition> missing, Throwable why) {

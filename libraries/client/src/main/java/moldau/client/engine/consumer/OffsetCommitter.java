@@ -26,8 +26,10 @@ import moldau.client.engine.group.GroupMember;
 import moldau.client.net.ClientEvent;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
+import moldau.client.net.TopicCheckPace;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.message.Api;
 import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetCommitResponse;
 
@@ -39,6 +41,7 @@ import moldau.wire.message.OffsetCommitResponse;
 public final class OffsetCommitter {
     /// From the next version on topics go by id.
     static final short BY_NAME_MAX = 9;
+    private static final String TOPIC_GONE = "the topic that these offsets were read from no longer exists";
 
     private final ConsumerContext context;
     private final Links links;
@@ -46,9 +49,10 @@ public final class OffsetCommitter {
     private final GroupMember member;
     private final RecordFetcher fetcher;
     private final CommitQueue queue = new CommitQueue();
+    private final TopicCheckPace topicChecks;
     private Consumer<Map<TopicPartition, OffsetAndMetadata>> listener = _ -> { };
     private boolean isTelling;
-    /// Whether sending waits for a search or a backoff.
+    /// Whether sending waits for a search, a check of the topics or a backoff.
     private boolean isHeldUp;
     private volatile boolean isClosing;
     private Throwable thrownAtClose;
@@ -60,6 +64,7 @@ public final class OffsetCommitter {
         this.coordinator = coordinator;
         this.member = member;
         this.fetcher = fetcher;
+        this.topicChecks = new TopicCheckPace(links);
     }
 
     /// @param listener hears of what the group has taken
@@ -269,7 +274,34 @@ public final class OffsetCommitter {
             coordinator.find().whenComplete((_, why) -> goOn(why));
             return;
         }
+        Commit first = queue.firstWaiting();
+        if (!first.topicIds.isEmpty() && goesByName(at, first) && topicChecks.isDue()) {
+            isHeldUp = true;
+            // If no broker responds, the commit is tried all the same, and reports what is wrong.
+            context.leaders().look(fetcher.topics()).whenComplete((_, _) -> {
+                topicChecks.checked();
+                goOn(null);
+            });
+            return;
+        }
         for (Commit each = queue.next(); each != null; each = queue.next()) send(at, each);
+    }
+
+    private boolean goesByName(Endpoint at, Commit commit) {
+        return !hasIds(commit) || !links.offers(at, Api.OFFSET_COMMIT, BY_NAME_MAX + 1);
+    }
+
+    private static boolean hasIds(Commit commit) {
+        for (TopicPartition each : commit.offsets.keySet()) {
+            if (!commit.topicIds.containsKey(each.topic())) return false;
+        }
+        return true;
+    }
+
+    /// The topics that a commit by name has to leave out, because the coordinator would take it for their successors.
+    private List<String> goneTopics(Commit commit) {
+        return commit.topicIds.keySet().stream().filter(each -> isGone(each, commit.topicIds.get(each))).sorted()
+                .toList();
     }
 
     /// @param why the coordinator was not found; null if nothing failed
@@ -286,17 +318,16 @@ public final class OffsetCommitter {
     private void send(Endpoint at, Commit commit) {
         CommitIdentity identity = member.renewed(commit.identity);
         long sentMs = links.nowMs();
-        OffsetCommitRequest request = request(commit, identity);
-        boolean hasIds = request.topics().size() == commit.topicIds.size();
-        short versionMax = hasIds ? Short.MAX_VALUE : BY_NAME_MAX;
-        links.ask(coordinator.role(at), request, versionMax).whenComplete((answer, why) -> {
+        List<String> gone = goesByName(at, commit) ? goneTopics(commit) : List.of();
+        short versionMax = hasIds(commit) ? Short.MAX_VALUE : BY_NAME_MAX;
+        links.ask(coordinator.role(at), request(commit, identity, gone), versionMax).whenComplete((answer, why) -> {
             if (why == null) context.observer().took(Timed.COMMIT, links.nowMs() - sentMs);
-            answered(at, commit, identity, why == null ? refusal(commit, (OffsetCommitResponse) answer)
+            answered(at, commit, identity, why == null ? refusal(commit, (OffsetCommitResponse) answer, gone)
                     : new Refusal(CoordinatorFinder.unchecked(why), false));
         });
     }
 
-    private OffsetCommitRequest request(Commit commit, CommitIdentity identity) {
+    private OffsetCommitRequest request(Commit commit, CommitIdentity identity, List<String> leftOut) {
         assert identity.refusal() == Errors.NONE : identity;
         var byTopic = new LinkedHashMap<String, List<OffsetCommitRequest.Partition>>();
         commit.offsets.forEach((partition, next) -> byTopic
@@ -306,6 +337,7 @@ public final class OffsetCommitter {
                         .withCommittedOffset(next.offset())
                         .withCommittedLeaderEpoch(next.leaderEpoch().orElse(ReadPosition.NO_EPOCH))
                         .withCommittedMetadata(next.metadata())));
+        leftOut.forEach(byTopic::remove);
         var rows = new ArrayList<OffsetCommitRequest.Topic>();
         byTopic.forEach((topic, partitions) -> rows.add(OffsetCommitRequest.Topic.DEFAULT.withName(topic)
                 .withTopicId(commit.topicIds.getOrDefault(topic, Uuid.ZERO)).withPartitions(partitions)));
@@ -314,18 +346,19 @@ public final class OffsetCommitter {
                 .withGroupInstanceId(identity.instanceId()).withTopics(rows);
     }
 
-    /// The first error of an answer.
-    private Refusal refusal(Commit commit, OffsetCommitResponse answer) {
+    /// The first error of an answer, or else that of a topic that was left out.
+    private Refusal refusal(Commit commit, OffsetCommitResponse answer, List<String> leftOut) {
         for (var topic : answer.topics()) {
             for (var row : topic.partitions()) {
                 if (row.errorCode() == Errors.NONE) continue;
                 String name = topic.name().isEmpty() ? nameOf(commit, topic.topicId()) : topic.name();
                 boolean isGone = isTopicGone(commit, name, topic.topicId().isZero(), row.errorCode());
                 return new Refusal(new Refused(row.errorCode(), name + "-" + row.partitionIndex(),
-                        isGone ? "the topic that these offsets were read from no longer exists" : null), isGone);
+                        isGone ? TOPIC_GONE : null), isGone);
             }
         }
-        return Refusal.NONE;
+        if (leftOut.isEmpty()) return Refusal.NONE;
+        return new Refusal(new Refused(Errors.UNKNOWN_TOPIC_ID, "topic " + leftOut.getFirst(), TOPIC_GONE), true);
     }
 
     /// @param why null if the commit was taken

@@ -2,6 +2,7 @@ package moldau.client.engine.consumer;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import moldau.client.RebalanceListener;
@@ -9,6 +10,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.errors.WakeupException;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerObserver.Timed;
 import moldau.client.engine.group.HeldPartitions;
@@ -32,6 +34,7 @@ public final class PartitionHandover implements HeldPartitions {
     private final RecordFetcher fetcher;
     private final boolean autoCommits;
     private final Set<TopicPartition> unannounced = new TreeSet<>();
+    private final LastPoll lastPoll = new LastPoll();
     private OffsetCommitter committer;
     private RebalanceListener listener = RebalanceListener.NONE;
     /// The assignment that is being applied, or null if none is pending.
@@ -56,6 +59,14 @@ public final class PartitionHandover implements HeldPartitions {
     /// object.
     public void commitBy(OffsetCommitter committer) {
         this.committer = committer;
+    }
+
+    boolean commitsByItself() {
+        return autoCommits;
+    }
+
+    LastPoll lastPoll() {
+        return lastPoll;
     }
 
     public void tell(RebalanceListener listener) {
@@ -203,10 +214,17 @@ public final class PartitionHandover implements HeldPartitions {
         committer.commitLater(fetcher.positions(), this::noteFailure);
     }
 
-    /// Commits the positions synchronously if auto-commit is on.
+    /// Commits what the program has finished, and waits, if auto-commit is on.
     void commitAndWait(long deadlineMs) {
         if (!autoCommits || owned().isEmpty()) return;
-        noteFailure(committer.tryToCommit(fetcher.positions(), deadlineMs, () -> { }));
+        Map<TopicPartition, OffsetAndMetadata> positions = fetcher.positions();
+        Map<TopicPartition, OffsetAndMetadata> finished = lastPoll.finished(positions);
+        finished.forEach((partition, next) -> {
+            if (next.offset() >= positions.get(partition).offset()) return;
+            context.log().tell(ClientEvent.POSITION_SET, "Group " + context.groupId() + " will read " + partition
+                    + " again from offset " + next.offset() + ", because no iterator has moved past that record");
+        });
+        noteFailure(committer.tryToCommit(finished, deadlineMs, () -> { }));
     }
 
     /// Logs a failed automatic commit. It is not thrown, because auto-commit allows records to be read twice.

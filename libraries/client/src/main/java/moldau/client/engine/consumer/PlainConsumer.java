@@ -53,6 +53,7 @@ public final class PlainConsumer extends Consumer {
     private final PartitionLookup partitionLookup;
     private final PollLoop polling;
     private final ConsumerExit exit;
+    private final LastPoll lastPoll;
     private Runnable beforeWait = () -> { };
 
     private PlainConsumer(Links links, Settings settings, HandedOut<?> handedOut, GroupMember.Protocol protocol,
@@ -72,6 +73,7 @@ public final class PlainConsumer extends Consumer {
         this.partitionLookup = new PartitionLookup(context);
         this.polling = new PollLoop(context, parts);
         this.exit = new ConsumerExit(context, parts);
+        this.lastPoll = handover.lastPoll();
     }
 
     @Override
@@ -113,7 +115,7 @@ public final class PlainConsumer extends Consumer {
     public void subscribeMatching(String expression, RebalanceListener listener) {
         needGroup();
         member.subscribe(expression);
-        subscription.forget();
+        subscription.matchedByBroker();
         handover.tell(listener);
     }
 
@@ -139,6 +141,7 @@ public final class PlainConsumer extends Consumer {
     @Override
     public void commitOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         needGroupId();
+        lastPoll.committed(offsets);
         commits.commit(offsets, links.nowMs() + timeout.toMillis(), beforeWait);
     }
 
@@ -146,6 +149,7 @@ public final class PlainConsumer extends Consumer {
     public void commitOffsetsAsync(
             Map<TopicPartition, OffsetAndMetadata> offsets, java.util.function.Consumer<RuntimeException> callback) {
         needGroupId();
+        lastPoll.committed(offsets);
         commits.commitLater(offsets, callback);
     }
 
@@ -258,6 +262,7 @@ public final class PlainConsumer extends Consumer {
         ConsumerSettingsCheck.check(checked);
         IgnoredClientSettings.warn(IgnoredClientSettings.CONSUMER, checked);
         Links links = Links.of(lent, checked, checked.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
+        links.stayWithCluster();
         return new PlainConsumer(links, checked, handedOut, protocol, observer);
     }
 
@@ -281,7 +286,7 @@ public final class PlainConsumer extends Consumer {
         if (member.isSubscribed()) throw new IllegalStateException("the group assigns partitions");
         if (!partitions.isEmpty()) lastMembership.forget();
         // Without a group the policy counts, with the next poll: a seek may come before.
-        for (ReadPosition each : fetching.assign(partitions)) if (!groupId.isEmpty()) each.resume();
+        for (ReadPosition each : fetching.assign(partitions)) if (!groupId.isEmpty()) toMove(each.partition).resume();
     }
 
     @Override
@@ -298,28 +303,35 @@ public final class PlainConsumer extends Consumer {
     @Override
     public void seek(TopicPartition partition, long offset) {
         if (offset < 0) throw new IllegalArgumentException("offset " + offset);
-        fetching.reading(partition).seek(offset);
+        toMove(partition).seek(offset);
     }
 
     @Override
     public void seek(TopicPartition partition, OffsetAndMetadata next) {
-        fetching.reading(partition).seek(next.offset(), next.leaderEpoch().orElse(ReadPosition.NO_EPOCH));
+        toMove(partition).seek(next.offset(), next.leaderEpoch().orElse(ReadPosition.NO_EPOCH));
     }
 
     @Override
     public void seekToBeginning(Collection<TopicPartition> partitions) {
-        for (TopicPartition each : partitions) fetching.reading(each).begin(AdminOffsets.EARLIEST);
+        for (TopicPartition each : partitions) toMove(each).begin(AdminOffsets.EARLIEST);
     }
 
     @Override
     public void seekToEnd(Collection<TopicPartition> partitions) {
-        for (TopicPartition each : partitions) fetching.reading(each).begin(AdminOffsets.LATEST);
+        for (TopicPartition each : partitions) toMove(each).begin(AdminOffsets.LATEST);
     }
 
     @Override
     public void seekToTime(Collection<TopicPartition> partitions, long timestampMs) {
         if (timestampMs < 0) throw new IllegalArgumentException("timestamp " + timestampMs);
-        for (TopicPartition each : partitions) fetching.reading(each).begin(timestampMs);
+        for (TopicPartition each : partitions) toMove(each).begin(timestampMs);
+    }
+
+    /// Returns a position that the program is about to move.
+    private ReadPosition toMove(TopicPartition partition) {
+        ReadPosition reading = fetching.reading(partition);
+        lastPoll.moved(partition);
+        return reading;
     }
 
     @Override
@@ -382,17 +394,32 @@ public final class PlainConsumer extends Consumer {
 
     @Override
     public List<Received> poll(Duration timeout) {
-        var taken = new ArrayList<Received>();
+        List<Received> taken = new ArrayList<>();
         poll(timeout, (_, record) -> taken.add((Received) record));
-        return taken;
+        if (taken.isEmpty() || !commitsByItself()) return taken;
+        List<Received> shown = new ArrayList<>(taken);
+        var progress = new PollProgress<>(List.of(taken), List.of(shown), each -> new PollProgress.Place(
+                new TopicPartition(each.topic(), each.partition()), each.offset(), each.leaderEpoch()));
+        lastPoll.begin(progress);
+        return progress.watch(shown, shown);
     }
 
-    /// Polls a consumer that was opened with its own [Shape].
+    public boolean commitsByItself() {
+        return handover.commitsByItself();
+    }
+
+    /// For a caller of [#poll(Duration, BiConsumer)] who passes the records on to a program.
+    public LastPoll lastPoll() {
+        return lastPoll;
+    }
+
+    /// Polls a consumer that was opened with its own [Shape]. A record that the taker has got counts as finished.
     ///
     /// @param taker receives each record, partition by partition
     /// @return the number of records
     public int poll(Duration timeout, BiConsumer<TopicPartition, Object> taker) {
         if (exit.isClosed()) throw new IllegalStateException("the consumer is closed");
+        lastPoll.finish();
         return polling.poll(timeout, taker);
     }
 

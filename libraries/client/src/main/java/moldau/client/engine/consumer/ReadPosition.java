@@ -23,6 +23,8 @@ public final class ReadPosition {
     Long beginAt;
     /// The position that was out of range, while another is looked for; else [#NOWHERE].
     long outOfRange = NOWHERE;
+    /// Whether the end is looked for only because nobody has said where to begin.
+    boolean beginsByDefault;
     /// Whether the group's committed offset is to be looked up first.
     boolean wantsCommitted;
     boolean asking;
@@ -160,6 +162,7 @@ public final class ReadPosition {
         isHearsay = false;
         doubt = null;
         beginAt = null;
+        beginsByDefault = false;
         wantsCommitted = false;
         discard();
     }

@@ -70,6 +70,8 @@ public final class RecordFetcher {
     private final long backoffMs;
     private final int timeoutMs;
     private final String reset;
+    private final FirstSeenTopics firstSeen = new FirstSeenTopics();
+    private final boolean hasDefaultReset;
     private final TruncationCheck truncation;
     private final StartLookup starts;
     private final EndLookup ends;
@@ -106,6 +108,7 @@ public final class RecordFetcher {
         this.backoffMs = settings.get(ConnectionSettings.RETRY_BACKOFF_MS);
         this.timeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
         this.reset = settings.get(ConsumerSettings.AUTO_OFFSET_RESET);
+        this.hasDefaultReset = !settings.isGiven(ConsumerSettings.AUTO_OFFSET_RESET);
         this.truncation = new TruncationCheck(context, this, !reset.equals("none"));
         this.starts = new StartLookup(context, this);
         this.ends = new EndLookup(context, this);
@@ -117,6 +120,16 @@ public final class RecordFetcher {
 
     public byte isolation() {
         return isolation;
+    }
+
+    /// Whether nobody has set `auto.offset.reset`. Its default, `latest`, then skips only the records that were there
+    /// before anybody began to read their topic.
+    boolean hasDefaultReset() {
+        return hasDefaultReset;
+    }
+
+    FirstSeenTopics firstSeen() {
+        return firstSeen;
     }
 
     /// Reads these and no others; those that were read go on where they are.
@@ -174,6 +187,11 @@ public final class RecordFetcher {
         return reading == null ? Uuid.ZERO : reading.topicIdAt(offset);
     }
 
+    /// The topics of the assigned partitions. Callable from any thread.
+    List<String> topics() {
+        return assigned.keySet().stream().map(TopicPartition::topic).distinct().sorted().toList();
+    }
+
     /// Why the first partition that cannot be read cannot; empty if all can.
     public String waitingFor() {
         var first = troubles.firstEntry();
@@ -219,7 +237,7 @@ public final class RecordFetcher {
     }
 
     /// @return false if `auto.offset.reset` is none
-    boolean beginByPolicy(ReadPosition reading) {
+    private boolean beginByPolicy(ReadPosition reading) {
         switch (reset) {
             case "earliest" -> reading.begin(AdminOffsets.EARLIEST);
             case "latest" -> reading.begin(AdminOffsets.LATEST);
@@ -231,6 +249,16 @@ public final class RecordFetcher {
                 reading.begin(Math.max(0, links.wallMs() - Duration.parse(length).toMillis()));
             }
         }
+        reading.beginsByDefault = hasDefaultReset;
+        return true;
+    }
+
+    /// Replaces a position that the log does not have. Without a policy, nothing that is left is skipped.
+    ///
+    /// @return false if `auto.offset.reset` is none
+    boolean replacePosition(ReadPosition reading) {
+        if (!hasDefaultReset) return beginByPolicy(reading);
+        reading.begin(AdminOffsets.EARLIEST);
         return true;
     }
 
@@ -393,6 +421,9 @@ public final class RecordFetcher {
             // The topic was found to be a new one just now: its beginning is looked up by the next call.
             if (!lookUp && !each.hasPosition()) continue;
             if (lookUp) {
+                if (each.beginsByDefault && firstSeen.isLater(topic, each.partition.partition())) {
+                    each.begin(AdminOffsets.EARLIEST);
+                }
                 lookUps.computeIfAbsent(leader, _ -> new ArrayList<>()).add(new LookUp(each, each.beginAt, epoch));
             } else if (each.isInDoubtUnder(epoch)) {
                 doubts.computeIfAbsent(leader, _ -> new ArrayList<>()).add(new TruncationCheck.Doubt(each, epoch));
@@ -451,6 +482,7 @@ public final class RecordFetcher {
         String name = reading.partition.topic();
         int index = reading.partition.partition();
         Leaders.Topic topic = leaders.topic(name);
+        if (topic != null && hasDefaultReset) firstSeen.see(topic);
         if (topic == null || topic.leader(index) == Leaders.NOBODY) return topic;
         if (reading.isInPredecessorOf(topic.id())) moveToSuccessor(topic);
         int least = reading.leastEpochIn(topic.id());
@@ -673,7 +705,7 @@ public final class RecordFetcher {
             // Another replica may lack what its leader has.
             if (reading.near != ReadPosition.NOBODY) {
                 holdBack(reading, Errors.message(error));
-            } else if (beginByPolicy(reading)) {
+            } else if (replacePosition(reading)) {
                 reading.outOfRange = wanted.offset();
             } else {
                 throw noPosition(wanted.of, "offset " + wanted.offset() + " is out of range",

@@ -58,6 +58,12 @@ final class StartLookup {
                 + (offset >= lost ? "skips " : "goes back by ") + Math.abs(offset - lost) + " offsets");
     }
 
+    /// A broker does not say on which side of its log a position is out of range, but the log's start shows it. Without
+    /// a policy, the consumer goes to the nearer side.
+    private boolean wasBeyondEnd(ReadPosition reading, long found) {
+        return fetcher.hasDefaultReset() && reading.beginAt == AdminOffsets.EARLIEST && reading.outOfRange > found;
+    }
+
     private void lookedUp(List<LookUp> missing, Response answer, Throwable failure) {
         var found = new HashMap<TopicPartition, ListOffsetsResponse.Partition>();
         if (failure == null) {
@@ -77,7 +83,7 @@ final class StartLookup {
             if (row != null && row.errorCode() == Errors.NONE) {
                 fetcher.recovered(each);
                 // If no record is at or after the timestamp, the consumer starts at the end of the log.
-                if (row.offset() < 0) {
+                if (row.offset() < 0 || wasBeyondEnd(each, row.offset())) {
                     each.beginAt = AdminOffsets.LATEST;
                     continue;
                 }

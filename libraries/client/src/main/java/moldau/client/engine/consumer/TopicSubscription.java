@@ -46,9 +46,16 @@ public final class TopicSubscription {
         watch(List.of(), pattern);
     }
 
+    /// The broker matches an expression. All topics are listed once, if it matters which of them come later.
+    public void matchedByBroker() {
+        watch(List.of(), null);
+        if (fetcher.hasDefaultReset()) nextRefreshMs = context.links().nowMs();
+    }
+
     /// Stops requesting metadata for the subscription.
     public void forget() {
         watch(List.of(), null);
+        fetcher.firstSeen().forget();
     }
 
     private void watch(List<String> names, Pattern pattern) {
@@ -57,6 +64,7 @@ public final class TopicSubscription {
         // The group takes a while to revoke the partitions of other topics, whose format the program may not expect.
         if (pattern != null) fetcher.subscribe(pattern.asMatchPredicate());
         else fetcher.subscribe(names.isEmpty() ? _ -> true : Set.copyOf(names)::contains);
+        fetcher.firstSeen().expectOthers();
         isMatched = false;
         version++;
         nextRefreshMs = names.isEmpty() && pattern == null ? Long.MAX_VALUE : context.links().nowMs();
@@ -72,14 +80,14 @@ public final class TopicSubscription {
         if (context.links().nowMs() < nextRefreshMs) return;
         nextRefreshMs = Long.MAX_VALUE;
         int asked = version;
-        var question = pattern == null ? context.leaders().refresh(names) : context.links().askSomebody(
+        var question = !names.isEmpty() ? context.leaders().refresh(names) : context.links().askSomebody(
                 MetadataRequest.DEFAULT.withTopics(null).withAllowAutoTopicCreation(false),
                 context.leaders().endpoints());
         question.whenComplete((answer, why) -> context.inbox().addForPoll(() -> {
             if (asked != version) return;
             nextRefreshMs = context.links().nowMs() + context.settings().get(ConnectionSettings.RETRY_BACKOFF_MAX_MS);
             if (why != null) failed(why.getCause() == null ? why : why.getCause());
-            else if (answer instanceof MetadataResponse all) match(all);
+            else if (answer instanceof MetadataResponse all) listed(all);
             else check();
         }));
     }
@@ -94,9 +102,16 @@ public final class TopicSubscription {
             var topic = context.leaders().topic(each);
             short error = topic == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : topic.error();
             if (error != Errors.NONE && !Errors.retriable(error)) throw TopicRefusal.of(error, each);
+            if (topic != null && fetcher.hasDefaultReset()) fetcher.firstSeen().see(topic);
             areAllThere &= error == Errors.NONE;
         }
         if (areAllThere) nextRefreshMs = Long.MAX_VALUE;
+    }
+
+    private void listed(MetadataResponse all) {
+        if (fetcher.hasDefaultReset() && all.errorCode() == Errors.NONE) fetcher.firstSeen().seeAll(all);
+        if (pattern != null) match(all);
+        else nextRefreshMs = Long.MAX_VALUE;
     }
 
     private void match(MetadataResponse all) {

@@ -116,7 +116,7 @@ final class TruncationCheck {
         } else {
             LOG.warn("The leader of {} does not know epoch {}, in which offset {} was reached. The consumer resets its"
                     + " position by auto.offset.reset", reading.partition, reading.epochToCheck(), reading.position());
-            fetcher.beginByPolicy(reading);
+            fetcher.replacePosition(reading);
         }
     }
 

@@ -84,7 +84,9 @@ public final class ProducerEngine {
         Partitioning.check(settings);
         SendLimits limits = SendLimits.of(settings, face);
         IgnoredClientSettings.warn(IgnoredClientSettings.PRODUCER, settings);
-        return new ProducerEngine(face, Links.of(lent, settings, limits.blockMs()), settings, limits, observer);
+        Links links = Links.of(lent, settings, limits.blockMs());
+        links.stayWithCluster();
+        return new ProducerEngine(face, links, settings, limits, observer);
     }
 
     public TopicLookup topics() {

@@ -24,6 +24,7 @@ import moldau.client.engine.producer.TransactionEffect.TakeOver;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
+import moldau.client.net.TopicCheckPace;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
@@ -31,6 +32,7 @@ import moldau.wire.message.AddOffsetsToTxnRequest;
 import moldau.wire.message.AddOffsetsToTxnResponse;
 import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnResponse;
+import moldau.wire.message.Api;
 import moldau.wire.message.EndTxnRequest;
 import moldau.wire.message.EndTxnResponse;
 import moldau.wire.message.FindCoordinatorRequest;
@@ -64,6 +66,7 @@ final class TransactionRequests {
     private final Leaders leaders;
     private final ProducerIdentity identity;
     private final int timeoutMs;
+    private final TopicCheckPace topicChecks;
     private final Map<Key, Endpoint> coordinators = new HashMap<>();
     /// The transactional id of the latest request.
     private String id;
@@ -85,6 +88,7 @@ final class TransactionRequests {
         this.leaders = leaders;
         this.identity = identity;
         this.timeoutMs = timeoutMs;
+        this.topicChecks = new TopicCheckPace(links);
     }
 
     /// Sends a request. The future never fails, because errors are part of its value.
@@ -97,10 +101,46 @@ final class TransactionRequests {
         Key key = ask.question() instanceof CommitOffsets offsets
                 ? new Key(GROUP, offsets.group().groupId()) : new Key(TRANSACTION, id);
         return coordinator(key)
+                .thenCompose(at -> checkBeforeCommitByName(ask, at).thenApply(_ -> at))
                 .thenCompose(at -> links.ask(key.coordinatorAt(at), request(ask), versionMax(ask)))
                 .thenCompose(response -> lacksTopic(ask, response) ? checkSources(ask, response, key)
                         : CompletableFuture.completedFuture(read(response, key)))
                 .exceptionally(thrown -> failed(thrown, key));
+    }
+
+    /// A coordinator that is told only a topic's name would take the offsets for that topic's successor.
+    private CompletableFuture<Void> checkBeforeCommitByName(Ask ask, Endpoint at) {
+        if (!(ask.question() instanceof CommitOffsets offsets) || offsets.sources().topicIds().isEmpty()
+                || versionMax(ask) == TOPIC_IDS_MAX && links.offers(at, Api.TXN_OFFSET_COMMIT, TOPIC_IDS_MAX)
+                || !topicChecks.isDue()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return describe(offsets.sources()).thenAccept(metadata -> {
+            if (isOf(offsets.sources(), metadata)) {
+                for (var each : metadata.topics()) if (isReplaced(each, offsets.sources())) throw deleted(each.name());
+                // The coordinator refuses a topic that is missing now, but it may be there at the next commit.
+                if (metadata.topics().stream().anyMatch(TransactionRequests::isMissing)) return;
+            }
+            topicChecks.checked();
+        });
+    }
+
+    private CompletableFuture<MetadataResponse> describe(Sources sources) {
+        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false).withTopics(
+                sources.topicIds().keySet().stream().sorted().map(MetadataRequest.Topic.DEFAULT::withName).toList());
+        return links.askSomebody(request, leaders.endpoints()).thenApply(MetadataResponse.class::cast);
+    }
+
+    private static boolean isOf(Sources sources, MetadataResponse metadata) {
+        return Objects.equals(metadata.clusterId(), sources.clusterId());
+    }
+
+    private static boolean isReplaced(MetadataResponse.Topic topic, Sources sources) {
+        return !topic.topicId().isZero() && !topic.topicId().equals(sources.topicIds().get(topic.name()));
+    }
+
+    private static boolean isMissing(MetadataResponse.Topic topic) {
+        return topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     private static boolean lacksTopic(Ask ask, Response response) {
@@ -113,19 +153,14 @@ final class TransactionRequests {
     /// deleted topic are not sent again: by id they would never be taken, and by name they could reach its successor.
     private CompletableFuture<CoordinatorAnswer> checkSources(Ask ask, Response refusal, Key key) {
         var offsets = (CommitOffsets) ask.question();
-        Map<String, Uuid> ids = offsets.sources().topicIds();
-        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
-                .withTopics(ids.keySet().stream().sorted().map(MetadataRequest.Topic.DEFAULT::withName).toList());
-        return links.askSomebody(request, leaders.endpoints()).thenCompose(response -> {
-            var metadata = (MetadataResponse) response;
-            if (!Objects.equals(metadata.clusterId(), offsets.sources().clusterId())) {
+        return describe(offsets.sources()).thenCompose(metadata -> {
+            if (!isOf(offsets.sources(), metadata)) {
                 // A program that copies between clusters may keep its offsets with the copies, under the same names.
                 var byName = new CommitOffsets(offsets.call(), offsets.offsets(), offsets.group(), Sources.UNKNOWN);
                 return ask(new Ask(byName, ask.producerId(), ask.producerEpoch(), ask.hasOwnEpoch(), ask.after()));
             }
             for (MetadataResponse.Topic each : metadata.topics()) {
-                boolean isReplaced = !each.topicId().isZero() && !each.topicId().equals(ids.get(each.name()));
-                if (isReplaced || each.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) throw deleted(each.name());
+                if (isReplaced(each, offsets.sources()) || isMissing(each)) throw deleted(each.name());
             }
             return CompletableFuture.completedFuture(read(refusal, key));
         });

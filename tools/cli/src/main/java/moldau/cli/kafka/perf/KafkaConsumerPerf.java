@@ -57,7 +57,7 @@ public final class KafkaConsumerPerf {
         var readings = new Readings(terminal.out(), given);
         try (Stopping stopping = Stopping.onSignal();
                 var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings(terminal, given));
-                Consumer consumer = cluster.consumer(Map.of())) {
+                Consumer consumer = Tool.consumer(cluster, Map.of())) {
             RebalanceListener listener = readings.listener();
             if (topics == null) consumer.subscribe(List.of(given.get("--topic", "")), listener);
             else consumer.subscribe(topics, listener);

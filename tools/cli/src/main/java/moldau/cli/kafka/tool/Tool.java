@@ -11,6 +11,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Consumer;
 import moldau.client.Refused;
 
 /// What all of Kafka's tools that talk to a cluster have in common.
@@ -112,6 +113,15 @@ public final class Tool {
                 ? new ClusterClients(given.get("--bootstrap-server", ""), settings)
                 : ClusterClients.ofControllers(given.get("--bootstrap-controller", ""), settings);
         return cluster.patient(terminal.err(), -1);
+    }
+
+    /// Opens a consumer with Apache Kafka's defaults, on which the users of these scripts rely.
+    ///
+    /// @param chosen settings that options stand for
+    public static Consumer consumer(ClusterClients cluster, Map<String, String> chosen) {
+        cluster.prefer("isolation.level", "read_uncommitted");
+        cluster.prefer("auto.offset.reset", "latest");
+        return cluster.consumer(chosen);
     }
 
     /// How long a producer with these settings waits for its topic; below 0 if they do not say, or say nonsense, which

@@ -58,7 +58,10 @@ final class LoadSetup {
     }
 
     KafkaConsumer<String, String> consumer(String topic, int partitions) {
-        var consumer = new KafkaConsumer<>(settings(), new StringDeserializer(), new StringDeserializer());
+        // Both clients have to do the same work, and their defaults differ.
+        Map<String, Object> settings = settings();
+        settings.putIfAbsent("isolation.level", "read_uncommitted");
+        var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         consumer.assign(IntStream.range(0, partitions).mapToObj(each -> new TopicPartition(topic, each)).toList());
         return consumer;
     }
