@@ -100,7 +100,8 @@ public class TypedConsumerTest {
 
     private static void read(KafkaConsumer<String, String> consumer, int count) {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        for (int read = 0; read < count; read += consumer.poll(Duration.ofMillis(100)).count()) {
+        for (int read = 0; read < count;) {
+            for (var _ : consumer.poll(Duration.ofMillis(100))) read++;
             assertTrue(System.nanoTime() < deadline, "read " + read);
         }
     }
@@ -235,7 +236,10 @@ public class TypedConsumerTest {
                 "group.protocol", protocol, "auto.offset.reset", "earliest", "auto.commit.interval.ms", "3600000"))) {
             consumer.subscribe(List.of("t"));
             var read = new AtomicInteger();
-            TwinStage.await("all is read", 0, () -> read.addAndGet(consumer.poll(Duration.ofMillis(100)).size()) == 10);
+            TwinStage.await("all is read", 0, () -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(_ -> read.incrementAndGet());
+                return read.get() == 10;
+            });
             consumer.unsubscribe();
         }
         assertEquals(10, committed());
