@@ -271,7 +271,7 @@ final class BrokerLoop {
         var deadLetters = new DeadLetterSender(
                 shard, common.shards(), configs, sharedBrokers(common, "dead-letters"), controller);
         var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters, common.queueRoom());
-        var retention = new QueueRetention(shard, shareConfigs, states);
+        var retention = new QueueRetention(shard, shareConfigs, states, world::disk);
         shard.holds(retention);
         var lags = new QueueLags(shard, shareConfigs, states, common.queueRoom());
         List.of(coordinators, partitions, states, deadLetters, retention, lags).forEach(components::add);

@@ -2,13 +2,16 @@ package moldau.status;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import moldau.client.Refused;
+import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -19,6 +22,7 @@ public final class DeadLetterSetup {
     public static final String TOPIC = "errors.deadletterqueue.topic.name";
     public static final String ENABLE = "errors.deadletterqueue.group.enable";
     private static final String PREFIX = "errors.deadletterqueue.topic.name.prefix";
+    private static final String CREATES = "errors.deadletterqueue.auto.create.topics.enable";
     private static final String DEFAULT_PREFIX = "dlq.";
 
     /// Whether a topic takes dead letters.
@@ -43,10 +47,10 @@ public final class DeadLetterSetup {
         public String flaw(String topic) {
             return switch (this) {
                 case ENABLED -> null;
-                case NOT_ENABLED -> "Failed jobs are discarded, because the topic " + topic + " lacks " + ENABLE
-                        + "=true.";
-                case MISSING -> "The dead-letter topic " + topic + " does not exist. Unless the brokers are set to"
-                        + " create it, failed jobs are discarded. Create it with " + ENABLE + "=true.";
+                case NOT_ENABLED -> "Failed jobs cannot become dead letters, because the topic " + topic + " lacks "
+                        + ENABLE + "=true.";
+                case MISSING -> "The dead-letter topic " + topic + " does not exist, and the brokers are set not to"
+                        + " create it. Create it with " + ENABLE + "=true.";
             };
         }
     }
@@ -61,11 +65,38 @@ public final class DeadLetterSetup {
             if (topic.isEmpty()) return null;
             // The prefix is read from the group's coordinator, because any other broker may be down while the group can
             // still be described.
-            String ofName = nameCheck(admin, () -> admin.groups().coordinator(group).id()).apply(topic);
-            return ofName != null ? ofName : TopicState.of(admin, List.of(topic)).apply(topic).flaw(topic);
+            IntSupplier broker = () -> admin.groups().coordinator(group).id();
+            if (nameCheck(admin, broker).apply(topic) instanceof String flaw) return flaw;
+            TopicState state = TopicState.of(admin, List.of(topic)).apply(topic);
+            boolean isCreated = state == TopicState.MISSING && !"false".equalsIgnoreCase(
+                    setting(admin, AdminConfigs.BROKER, Integer.toString(broker.getAsInt()), CREATES));
+            return isCreated ? null : state.flaw(topic);
         } catch (Refused refused) {
             return refused.code() != Errors.INVALID_TOPIC_EXCEPTION ? null
-                    : "Failed jobs are discarded, because " + TOPIC + " is not a valid topic name.";
+                    : "Failed jobs cannot become dead letters, because " + TOPIC + " is not a valid topic name.";
+        }
+    }
+
+    /// The group's dead-letter topic; empty if it has none, or the caller may not describe its settings. Blocks.
+    public static String topicOf(ClusterAdmin admin, String group) {
+        try {
+            return setting(admin, AdminConfigs.GROUP, group, TOPIC);
+        } catch (Refused _) {
+            return "";
+        }
+    }
+
+    /// How many records a dead-letter topic holds, from all groups that write to it; -1 if that is not known. Blocks.
+    public static long count(ClusterAdmin admin, String topic) {
+        try {
+            List<TopicPartition> all = admin.topics().partitions(topic);
+            Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, all, AdminOffsets.EARLIEST);
+            Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, starts.keySet(), AdminOffsets.LATEST);
+            return ends.size() < all.size() ? -1
+                    : all.stream().mapToLong(each -> ends.get(each) - starts.get(each)).sum();
+        } catch (Refused refused) {
+            // The topic is created with the first dead letter.
+            return refused.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? 0 : -1;
         }
     }
 
@@ -85,12 +116,12 @@ public final class DeadLetterSetup {
         try {
             String prefix = setting(admin, AdminConfigs.BROKER, Integer.toString(broker.getAsInt()), PREFIX);
             return topic -> topic.startsWith(prefix) ? null
-                    : "Failed jobs are discarded, because the dead-letter topic " + topic + " does not begin with '"
+                    : "Failed jobs cannot become dead letters, because the topic " + topic + " does not begin with '"
                             + prefix + "'. Choose another name, or set the brokers' " + PREFIX + ".";
         } catch (Refused | Unreachable e) {
             if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
             return topic -> topic.startsWith(DEFAULT_PREFIX) ? null
-                    : "Failed jobs are discarded unless the dead-letter topic " + topic + " begins with the brokers' "
+                    : "Failed jobs cannot become dead letters unless the topic " + topic + " begins with the brokers' "
                             + PREFIX + ", which is '" + DEFAULT_PREFIX + "' by default.";
         }
     }

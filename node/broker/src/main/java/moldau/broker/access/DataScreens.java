@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import moldau.broker.config.DeadLetterTopics;
 import moldau.broker.fetch.LogStates;
+import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.message.DeleteRecordsRequest;
@@ -34,9 +36,7 @@ final class DataScreens {
         boolean isRefused = isTransactional(question) && (question.transactionalId() == null
                 || !access.mayTransact(AclOperation.WRITE, question.transactionalId()));
         short error = isRefused ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED : Errors.TOPIC_AUTHORIZATION_FAILED;
-        Predicate<ProduceRequest.Topic> may = topic -> !isRefused && (access.version() >= PRODUCE_IDS
-                ? access.mayTopicIfKnown(AclOperation.WRITE, topic.topicId())
-                : access.mayTopic(AclOperation.WRITE, topic.name()));
+        Predicate<ProduceRequest.Topic> may = topic -> !isRefused && mayWrite(access, topic);
         var refused = new ArrayList<ProduceResponse.Topic>(0);
         var rest = Access.sift(question.topicData(), may, topic -> new ProduceResponse.Topic(
                 topic.name(), topic.topicId(), topic.partitionData().stream()
@@ -47,6 +47,17 @@ final class DataScreens {
         if (rest.isEmpty()) return Screened.refused(ProduceResponse.DEFAULT.withResponses(refused));
         return Screened.part(question.withTopicData(rest), ProduceResponse.class,
                 answer -> answer.withResponses(Access.both(answer.responses(), refused)));
+    }
+
+    /// A broker writes dead letters to topics that nobody has thought of, so `ClusterAction` is enough for those.
+    private static boolean mayWrite(Access access, ProduceRequest.Topic topic) {
+        String name = topic.name();
+        if (access.version() >= PRODUCE_IDS) {
+            if (!(access.image().topic(topic.topicId()) instanceof TopicImage known)) return true;
+            name = known.name();
+        }
+        return DeadLetterTopics.isEnabled(access.image(), name) && access.sees(AclOperation.CLUSTER_ACTION)
+                || access.mayTopic(AclOperation.WRITE, name);
     }
 
     /// Whether any batch is transactional. The request's transactional id does not decide this (KIP-679).

@@ -11,6 +11,7 @@ import moldau.broker.config.ConfigDescriptions;
 import moldau.broker.config.ConfigEntry;
 import moldau.broker.config.ConfigLayers;
 import moldau.broker.config.Configs;
+import moldau.broker.config.DeadLetterTopics;
 import moldau.broker.config.InternalTopics;
 import moldau.broker.config.ReplicationFit;
 import moldau.broker.connection.Request;
@@ -106,7 +107,8 @@ public final class DescribeConfigs implements Handler {
             case ConfigResource.GROUP -> name.isEmpty()
                     ? wrong(asked, Errors.INVALID_REQUEST, "Name the group.")
                     : found(asked, body, ConfigDescriptions.group(
-                            layers, image.config(ConfigResource.group(name)).toMap(), wanted));
+                            layers, image.config(ConfigResource.group(name)).toMap(),
+                            () -> new DeadLetterTopics(layers, image).ownOf(name), wanted));
             default -> wrong(asked, Errors.INVALID_REQUEST,
                     "Resources of type " + asked.resourceType() + " have no settings.");
         };

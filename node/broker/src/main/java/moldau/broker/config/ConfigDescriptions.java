@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 import moldau.base.settings.Settings;
@@ -87,8 +88,9 @@ public final class ConfigDescriptions {
     }
 
     /// @param overrides what the group sets itself; empty for a group nobody has seen
-    public static List<ConfigEntry> group(
-            ConfigLayers layers, Map<String, String> overrides, Collection<String> wanted) {
+    /// @param ownDeadLetters gives [DeadLetterTopics#ownOf] the group, which depends on the cluster's topics
+    public static List<ConfigEntry> group(ConfigLayers layers, Map<String, String> overrides,
+            Supplier<String> ownDeadLetters, Collection<String> wanted) {
         Settings effective = GroupConfigs.effective(layers, overrides);
         List<ConfigEntry> entries = new ArrayList<>();
         for (Setting<?> setting : GroupSettings.TABLE.all()) {
@@ -98,7 +100,7 @@ public final class ConfigDescriptions {
             ConfigEntry entry =
                     child(layers, setting, effective, own, synonym, ConfigSource.GROUP);
             boolean hasOwnDefault = synonym.isEmpty() && setting.preset() != null;
-            entries.add(hasOwnDefault ? withOwnDefault(entry, groupDefault(layers, overrides, setting)) : entry);
+            entries.add(hasOwnDefault ? withOwnDefault(entry, groupDefault(layers, setting, ownDeadLetters)) : entry);
         }
         return entries;
     }
@@ -188,15 +190,16 @@ public final class ConfigDescriptions {
         return entry(setting, text, false, synonyms);
     }
 
-    private static String groupDefault(ConfigLayers layers, Map<String, String> overrides, Setting<?> setting) {
-        return setting != GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE ? ConfigLayers.textOfPreset(setting)
-                : Boolean.toString(GroupConfigs.copiesByDefault(layers, overrides));
+    private static String groupDefault(ConfigLayers layers, Setting<?> setting, Supplier<String> ownDeadLetters) {
+        if (GroupConfigs.chosenDefaults(layers).get(setting.key()) instanceof String chosen) return chosen;
+        return setting == GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME
+                ? ownDeadLetters.get() : ConfigLayers.textOfPreset(setting);
     }
 
     private static ConfigEntry withOwnDefault(ConfigEntry entry, String value) {
         List<Synonym> synonyms = new ArrayList<>(entry.synonyms());
         synonyms.add(new Synonym(entry.key(), value, ConfigSource.DEFAULT));
-        return new ConfigEntry(entry.key(), entry.value(), entry.type(), sourceOf(synonyms),
+        return new ConfigEntry(entry.key(), synonyms.getFirst().value(), entry.type(), sourceOf(synonyms),
                 entry.isReadOnly(), entry.isSensitive(), synonyms, entry.note());
     }
 

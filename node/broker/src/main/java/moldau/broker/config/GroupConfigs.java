@@ -7,6 +7,12 @@ import moldau.base.settings.Settings;
 
 /// What holds for a group: what it sets itself, over what its broker gives to all groups.
 public final class GroupConfigs {
+    private static final Map<String, String> KAFKA_DEFAULTS = Map.of(
+            GroupSettings.SHARE_AUTO_OFFSET_RESET.key(), "latest",
+            GroupSettings.SHARE_ISOLATION_LEVEL.key(), "read_uncommitted",
+            GroupSettings.MOLDAU_SHARE_RETRY_BACKOFF_MS.key(), "0",
+            GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.key(), "");
+
     private GroupConfigs() {}
 
     /// All settings of a group, by typed handle of [GroupSettings]. A value that is wrong is passed
@@ -14,7 +20,7 @@ public final class GroupConfigs {
     ///
     /// @param overrides what the group sets itself
     public static Settings effective(ConfigLayers layers, Map<String, String> overrides) {
-        Map<String, String> texts = new HashMap<>();
+        Map<String, String> texts = new HashMap<>(chosenDefaults(layers));
         for (Setting<?> setting : GroupSettings.TABLE.all()) {
             String synonym = GroupBounds.synonym(setting.key());
             if (!synonym.isEmpty()) {
@@ -29,14 +35,11 @@ public final class GroupConfigs {
             texts.put(assignor, layers.effective()
                     .get(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS).getFirst());
         }
-        texts.putIfAbsent(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE.key(),
-                Boolean.toString(copiesByDefault(layers, texts)));
         return Settings.parse(GroupSettings.TABLE, texts).orThrow();
     }
 
-    /// With ACLs, a copy could show a job to somebody who may read only the dead letters, so it must be asked for.
-    static boolean copiesByDefault(ConfigLayers layers, Map<String, String> overrides) {
-        return overrides.containsKey(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.key())
-                && layers.effective().get(AccessSettings.AUTHORIZER_CLASS_NAME).isBlank();
+    /// The values that replace the defaults of [GroupSettings] on this broker.
+    static Map<String, String> chosenDefaults(ConfigLayers layers) {
+        return layers.effective().get(ShareGroupSettings.MOLDAU_SHARE_KAFKA_DEFAULTS) ? KAFKA_DEFAULTS : Map.of();
     }
 }

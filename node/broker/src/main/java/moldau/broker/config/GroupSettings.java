@@ -27,12 +27,13 @@ public final class GroupSettings {
             TABLE.add(ofInt("consumer.session.timeout.ms", 45_000).atLeast(1)
                     .note("A member that sends no heartbeat for this long is removed."));
     public static final Setting<Boolean> ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE =
-            TABLE.add(ofBoolean("errors.deadletterqueue.copy.record.enable", false)
-                    .note("Whether a dead letter has the record's key, value and headers. In a cluster without an"
-                            + " authorizer, naming a dead-letter topic makes true the default."));
+            TABLE.add(ofBoolean("errors.deadletterqueue.copy.record.enable", true)
+                    .note("Whether a dead letter has the record's key, value and headers. Unless it is set, it has"
+                            + " them only if all who may read the dead letters may also read the record's topic."));
     public static final Setting<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME =
             TABLE.add(ofString("errors.deadletterqueue.topic.name", "")
-                    .note("Where the share group puts what it could not process."));
+                    .note("Where the share group puts what it could not process. Unless it is set, that is `dlq.` and"
+                            + " the group's name. If it is set to the empty text, such records are discarded."));
     public static final Setting<Integer> SHARE_ASSIGNMENT_INTERVAL_MS =
             TABLE.add(ofInt("share.assignment.interval.ms", 1_000).atLeast(0)
                     .note("Shortest time between two assignments of the share group."));
@@ -40,17 +41,17 @@ public final class GroupSettings {
             TABLE.add(ofBoolean("share.assignor.offload.enable", true).internal()
                     .note("Whether assignments are computed on a background thread."));
     public static final Setting<String> SHARE_AUTO_OFFSET_RESET =
-            TABLE.add(ofString("share.auto.offset.reset", "latest").limit(StartOffset.LIMIT)
+            TABLE.add(ofString("share.auto.offset.reset", "earliest").limit(StartOffset.LIMIT)
                     .note("Where a share group begins: `latest`, `earliest`, or a duration back "
                             + "as `by_duration:PT1H`."));
     public static final Setting<Integer> SHARE_DELIVERY_COUNT_LIMIT =
             TABLE.add(ofInt("share.delivery.count.limit", 5).atLeast(2)
-                    .note("How often a record is delivered before it is discarded."));
+                    .note("How often a record is delivered before it becomes a dead letter."));
     public static final Setting<Integer> SHARE_HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt("share.heartbeat.interval.ms", 5_000).atLeast(1)
                     .note("How often members of the share group send heartbeats."));
     public static final Setting<String> SHARE_ISOLATION_LEVEL =
-            TABLE.add(ofString("share.isolation.level", "read_uncommitted")
+            TABLE.add(ofString("share.isolation.level", "read_committed")
                     .oneOf("read_committed", "read_uncommitted")
                     .note("Whether a share group gets records of open and aborted transactions."));
     public static final Setting<Integer> SHARE_PARTITION_MAX_RECORD_LOCKS =
@@ -104,7 +105,7 @@ public final class GroupSettings {
                     .note("Which members are removed within seconds if their connection stays closed. `safe` means "
                             + "Moldau's own clients. With `all`, a busy or restarting client can lose its place."));
     public static final Setting<Integer> MOLDAU_SHARE_RETRY_BACKOFF_MS =
-            TABLE.add(ofInt("moldau.share.retry.backoff.ms", 0).atLeast(0).internal()
+            TABLE.add(ofInt("moldau.share.retry.backoff.ms", 1_000).atLeast(0).internal()
                     .note("How long a released record waits for its second delivery; the wait doubles with each "
                             + "delivery."));
     public static final Setting<Integer> MOLDAU_SHARE_RETRY_BACKOFF_MAX_MS =
@@ -118,7 +119,8 @@ public final class GroupSettings {
                     .note("Whether a record waits until the earlier ones of its key are finished."));
     public static final Setting<Long> MOLDAU_SHARE_TTL_MS =
             TABLE.add(ofLong("moldau.share.ttl.ms", -1).atLeast(-1).internal()
-                    .note("The age from which a record is discarded instead of delivered; -1 means never."));
+                    .note("The age from which a record becomes a dead letter instead of being delivered; -1 means "
+                            + "never."));
 
     private GroupSettings() {}
 }

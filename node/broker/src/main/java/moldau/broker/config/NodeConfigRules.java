@@ -116,7 +116,7 @@ public final class NodeConfigRules implements ConfigRules {
         Set<String> wanted = Set.of(of.key());
         List<ConfigEntry> found = switch (of.resourceType()) {
             case ConfigResource.TOPIC -> ConfigDescriptions.topic(file, Map.of(), wanted);
-            case ConfigResource.GROUP -> ConfigDescriptions.group(file, Map.of(), wanted);
+            case ConfigResource.GROUP -> ConfigDescriptions.group(file, Map.of(), () -> "", wanted);
             case ConfigResource.CLIENT_METRICS ->
                     ConfigDescriptions.clientMetrics(Map.of(), wanted);
             default -> ConfigDescriptions.broker(file, wanted);

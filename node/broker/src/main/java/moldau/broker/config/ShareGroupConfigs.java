@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
-import moldau.state.cluster.Features;
 import moldau.state.group.share.ShareLimits;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.Scheduling;
@@ -21,11 +21,17 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
 
     /// @param committedOnly read_committed
     /// @param offsetReset `latest`, `earliest`, or `by_duration:` and a duration
-    /// @param deadLetterTopic empty if there is none
-    /// @param copiesRecords whether dead letters have the keys and values of their records
+    /// @param hasDelays whether somebody has set delivery times or a backoff. The default backoff is so short that
+    ///     jobs in it count as lag, and neither that count nor retention has to read the log for them
     public record Terms(
             ShareLimits limits, DeliveryRules rules, boolean committedOnly, String offsetReset,
-            String deadLetterTopic, boolean copiesRecords) {}
+            boolean hasDelays, Letters letters) {}
+
+    /// @param topic empty if the group names none
+    public record Letters(String topic, Copying copying) {}
+
+    /// Whether dead letters have the keys, values and headers of their records.
+    public enum Copying { ALWAYS, NEVER, WITHOUT_NEW_READERS }
 
     public ShareGroupConfigs(Configs configs, Supplier<ClusterImage> image) {
         this.configs = configs;
@@ -40,20 +46,26 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
 
     public Terms terms(String group) {
         ClusterImage now = image.get();
-        Terms terms = known.of(configs.layers(now), now.config(ConfigResource.group(group)));
-        if (now.feature(Features.SHARE) >= Features.SHARE_DEAD_LETTERS
-                || !terms.rules().keepsDeadLetters()) return terms;
-        return new Terms(terms.limits(), terms.rules().withoutDeadLetters(),
-                terms.committedOnly(), terms.offsetReset(), "", false);
+        return known.of(configs.layers(now), now.config(ConfigResource.group(group)));
     }
 
-    /// The groups that have delivery times or backoff.
+    /// Whether the topic or this broker sets a limit of time or size to the topic's records.
+    public boolean isRetentionSet(String topic) {
+        ClusterImage now = image.get();
+        var own = now.config(ConfigResource.topic(topic));
+        return own.has(TopicSettings.RETENTION_MS.key()) || own.has(TopicSettings.RETENTION_BYTES.key())
+                || Stream.of(BrokerLogSettings.LOG_RETENTION_MS, BrokerLogSettings.LOG_RETENTION_MINUTES,
+                        BrokerLogSettings.LOG_RETENTION_HOURS, BrokerLogSettings.LOG_RETENTION_BYTES)
+                        .anyMatch(configs.layers(now).effective()::isGiven);
+    }
+
+    /// The groups that have [Terms#hasDelays].
     public List<String> delayingGroups() {
         var groups = new ArrayList<String>();
         for (var all = image.get().configs().from(ConfigResource.group("")); all.hasNext(); ) {
             ConfigResource each = all.next().getKey();
             if (each.type() != ConfigResource.GROUP) break;
-            if (terms(each.name()).rules().scheduling().delays()) groups.add(each.name());
+            if (terms(each.name()).hasDelays()) groups.add(each.name());
         }
         return groups;
     }
@@ -62,6 +74,11 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
         Settings broker = layers.effective();
         Settings group = GroupConfigs.effective(layers, own);
         String deadLetterTopic = group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
+        boolean keepsDeadLetters =
+                !deadLetterTopic.isEmpty() || !group.isGiven(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
+        Scheduling scheduling = scheduling(group);
+        boolean hasDelays = !scheduling.notBeforeHeader().isEmpty()
+                || scheduling.backoffMs() > 0 && group.isGiven(GroupSettings.MOLDAU_SHARE_RETRY_BACKOFF_MS);
         var limits = new ShareLimits(
                 GroupBounds.within(broker, group, GroupSettings.SHARE_SESSION_TIMEOUT_MS),
                 GroupBounds.within(broker, group, GroupSettings.SHARE_HEARTBEAT_INTERVAL_MS),
@@ -72,10 +89,15 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
                 GroupBounds.within(broker, group, GroupSettings.SHARE_RECORD_LOCK_DURATION_MS),
                 GroupBounds.within(broker, group, GroupSettings.SHARE_DELIVERY_COUNT_LIMIT),
                 GroupBounds.within(broker, group, GroupSettings.SHARE_PARTITION_MAX_RECORD_LOCKS),
-                group.get(GroupSettings.SHARE_RENEW_ACKNOWLEDGE_ENABLE), !deadLetterTopic.isEmpty(), scheduling(group));
+                group.get(GroupSettings.SHARE_RENEW_ACKNOWLEDGE_ENABLE), keepsDeadLetters, scheduling);
         return new Terms(limits, rules, group.get(GroupSettings.SHARE_ISOLATION_LEVEL).equals("read_committed"),
                 group.get(GroupSettings.SHARE_AUTO_OFFSET_RESET),
-                deadLetterTopic, group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE));
+                hasDelays, new Letters(deadLetterTopic, copying(group)));
+    }
+
+    private static Copying copying(Settings group) {
+        if (!group.isGiven(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE)) return Copying.WITHOUT_NEW_READERS;
+        return group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE) ? Copying.ALWAYS : Copying.NEVER;
     }
 
     private static Scheduling scheduling(Settings group) {

@@ -16,7 +16,7 @@ public final class ShareGroupSettings {
     public static final SettingTable TABLE = new SettingTable();
 
     public static final Setting<Boolean> ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE =
-            TABLE.add(ofBoolean("errors.deadletterqueue.auto.create.topics.enable", false)
+            TABLE.add(ofBoolean("errors.deadletterqueue.auto.create.topics.enable", true)
                     .clusterWide()
                     .note("Whether a dead-letter topic that is missing is created."));
     public static final Setting<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX =
@@ -34,7 +34,7 @@ public final class ShareGroupSettings {
                     .note("Whether assignments are computed on a background thread."));
     public static final Setting<Integer> GROUP_SHARE_DELIVERY_COUNT_LIMIT =
             TABLE.add(ofInt("group.share.delivery.count.limit", 5).between(2, 10)
-                    .note("How often a record of a share group is delivered before it is discarded."));
+                    .note("How often a record of a share group is delivered before it becomes a dead letter."));
     public static final Setting<String> GROUP_SHARE_DLQ_MANAGER_CLASS_NAME =
             TABLE.add(ofString("group.share.dlq.manager.class.name",
                     "org.apache.kafka.server.share.dlq.DefaultShareGroupDLQManager").internal()
@@ -107,6 +107,10 @@ public final class ShareGroupSettings {
     public static final Setting<Integer> GROUP_SHARE_SESSION_TIMEOUT_MS =
             TABLE.add(ofInt("group.share.session.timeout.ms", 45_000).atLeast(1)
                     .note("A member of a share group that sends no heartbeat for this long is removed."));
+    public static final Setting<Boolean> MOLDAU_SHARE_KAFKA_DEFAULTS =
+            TABLE.add(ofBoolean("moldau.share.kafka.defaults", false).clusterWide().internal()
+                    .note("Whether share groups have Apache Kafka's defaults: they begin at the end, get the records "
+                            + "of aborted transactions, and have no backoff and no dead-letter topic."));
     public static final Setting<Long> MOLDAU_SHARE_MEMORY_BYTES =
             TABLE.add(ofLong("moldau.share.memory.bytes").atLeast(1).internal()
                     .note("Heap that all share groups together may use to keep track of waiting records. "

@@ -22,11 +22,13 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.Watch;
 import moldau.log.Log;
 import moldau.state.Machine;
+import moldau.state.cluster.Features;
 import moldau.state.share.Acknowledgement;
 import moldau.state.share.Acquisition;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.QueueLimit;
 import moldau.state.share.QueueMemory;
+import moldau.state.share.RecordTraits;
 import moldau.state.share.SharePartition;
 import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;
@@ -281,7 +283,8 @@ final class HostedShare implements Requester {
         var acquisition = new Acquisition(
                 machine, terms.rules(), demand, partition.visibleEnd(terms.committedOnly()), usedMs);
         assert quietIn.isEmpty() || partition.hasNewsPending() : "I101: a share session skips records of " + key;
-        var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::warnOfInvalidTime);
+        var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(),
+                terms.rules().keepsDeadLetters(), this::warnOfInvalidTime);
         var reader = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts);
         Delivery delivery = reader.read(bytesMax, isFirst);
         context.room().countRead(reader.logBytes());
@@ -291,11 +294,11 @@ final class HostedShare implements Requester {
         return delivery.count() == 0 && acquisition.hasMoved() && hasWork() ? delivery.cutShort() : delivery;
     }
 
-    private void warnOfInvalidTime(long offset) {
+    private void warnOfInvalidTime(RecordTraits job) {
         if (!context.troubles().isDue(key.group())) return;
-        LOG.warn("Share group {} delivers offset {} of {} immediately: its header {} is not a time such as"
+        LOG.warn("Share group {} {} offset {} of {}: its header {} is not a time within ten years, such as"
                 + " 1767225600000 (milliseconds, and not seconds) or 2026-01-01T00:00:00Z",
-                Printable.escape(key.group()), offset, partition,
+                Printable.escape(key.group()), job.isExpired() ? "gives up" : "does not delay", job.offset(), partition,
                 Printable.escape(terms().rules().scheduling().notBeforeHeader()));
     }
 
@@ -372,7 +375,7 @@ final class HostedShare implements Requester {
         report(machine.limit(terms().rules()));
         if (isWriting) return;
         // Dead letters are chosen now and sent after the write, so that their records are durably marked as given up.
-        StateBatch dead = isSendingLetters ? null : machine.nextDeadLetters(DEAD_LETTERS_AT_ONCE);
+        List<StateBatch> dead = isSendingLetters ? List.of() : machine.nextDeadLetters(DEAD_LETTERS_AT_ONCE);
         List<Consumer<Objection>> waiting = unwritten;
         unwritten = new ArrayList<>();
         if (!machine.hasChanged() && !isInDoubt) {
@@ -386,6 +389,7 @@ final class HostedShare implements Requester {
         newcomers = new HashSet<>();
         ShareProgress change = machine.takeChange();
         if (terms().rules().scheduling().backoffMs() > 0) change = change.releasedAt(shard.clock().wallMs());
+        if (shard.image().feature(Features.SHARE) < Features.SHARE_DEAD_LETTERS) change = change.withoutArchiving();
         var write = new ShareStateRequest.Write(key, stateEpoch, leaderEpoch, change);
         context.states().ask(write, this, written -> {
             isWriting = false;
@@ -425,13 +429,16 @@ final class HostedShare implements Requester {
                 Printable.escape(key.group()), partition, shortage.advice());
     }
 
-    private void sendLetters(StateBatch dead) {
-        if (dead == null || isEnded) return;
+    private void sendLetters(List<StateBatch> dead) {
+        if (dead.isEmpty() || isEnded) return;
         isSendingLetters = true;
         context.deadLetters().send(partition, key.group(), terms(), dead, this, last -> {
             isSendingLetters = false;
             if (isEnded) return;
-            if (last >= dead.first()) machine.archived(dead.first(), last);
+            // A record between these ranges may have been given up meanwhile, and has no letter yet.
+            for (StateBatch each : dead) {
+                if (each.first() <= last) machine.archived(each.first(), Math.min(each.last(), last));
+            }
             changed();
         });
     }

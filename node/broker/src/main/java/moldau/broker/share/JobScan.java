@@ -145,7 +145,7 @@ final class JobScan {
     /// Returns the job at which the visitor has ended the scan, or null.
     private RecordTraits visit(Batch batch, long from) {
         try (var records = Records.withinHeap()) {
-            RecordTraits.Source source = new TraitsReader(scheduling, 0, _ -> {}).of(batch, records);
+            RecordTraits.Source source = new TraitsReader(scheduling, 0, false, _ -> {}).of(batch, records);
             for (RecordTraits each = source.from(from); each != null; each = source.from(each.offset() + 1)) {
                 if (!visitor.visit(each, records.timestamp())) return each;
             }

@@ -23,8 +23,6 @@ final class QueueHold {
     private static final Logger LOG = LoggerFactory.getLogger(QueueHold.class);
     /// Workers have at least so long to take a job that has become due.
     static final long GRACE_MS = Duration.ofHours(1).toMillis();
-    /// A later time is a mistake, such as microseconds in place of milliseconds, and must not fill the disk.
-    private static final long DELAY_MS_MAX = Duration.ofDays(3_653).toMillis();
 
     private final Partition partition;
     private final String group;
@@ -60,7 +58,7 @@ final class QueueHold {
     static DelayedJobSearch.Wanted wanted(Partition partition, Scheduling scheduling) {
         long wallMs = partition.shard().wallMs();
         long dueAfterMs = wallMs - keptMs(partition.log().settings());
-        return new DelayedJobSearch.Wanted(scheduling, dueAfterMs, wallMs + DELAY_MS_MAX);
+        return new DelayedJobSearch.Wanted(scheduling, dueAfterMs, wallMs + TraitsReader.DELAY_MS_MAX);
     }
 
     /// @param found gets the offset before which this group needs no record

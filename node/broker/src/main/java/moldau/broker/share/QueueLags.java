@@ -61,7 +61,7 @@ public final class QueueLags implements Component {
     public void count(SharePartitionKey key, Consumer<Answer> answer) {
         if (shard.clock().nowMs() - sweptMs > UNUSED_MS) sweep();
         Partition partition = shard.partition(key.topicId(), key.partition());
-        if (!configs.terms(key.group()).rules().scheduling().delays()) {
+        if (!configs.terms(key.group()).hasDelays()) {
             answer.accept(Answer.UNCOUNTED);
         } else if (!isReadable(partition) || job.isPaused()) {
             answer.accept(Answer.NOT_LEADER);

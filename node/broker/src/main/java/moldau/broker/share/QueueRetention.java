@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import moldau.base.Disk;
+import moldau.base.LogDir;
 import moldau.base.Task;
 import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.config.TopicSettings;
@@ -37,6 +40,7 @@ public final class QueueRetention implements RetentionHolds, Component {
     private final Shard shard;
     private final ShareGroupConfigs configs;
     private final ShareStates states;
+    private final Function<LogDir, Disk> disks;
     private final GuardedJob job;
     private final Map<Partition, Check> checks = new HashMap<>();
     /// When each mirrored partition first had expired records.
@@ -59,10 +63,11 @@ public final class QueueRetention implements RetentionHolds, Component {
         Task again;
     }
 
-    public QueueRetention(Shard shard, ShareGroupConfigs configs, ShareStates states) {
+    public QueueRetention(Shard shard, ShareGroupConfigs configs, ShareStates states, Function<LogDir, Disk> disks) {
         this.shard = shard;
         this.configs = configs;
         this.states = states;
+        this.disks = disks;
         this.job = new GuardedJob(shard, "retention of queues", this::stop, () -> {});
     }
 
@@ -159,7 +164,8 @@ public final class QueueRetention implements RetentionHolds, Component {
         String group = header.getValue();
         UnclaimedJobs jobs = check.unclaimed.computeIfAbsent(header.getKey(), _ -> new UnclaimedJobs(partition, job));
         check.awaited = 1;
-        search(partition, check, found -> jobs.find(group, schedulingOf(group), check.deletableEnd, found));
+        Disk spare = configs.isRetentionSet(partition.name().topic()) ? null : disks.apply(partition.directory());
+        search(partition, check, found -> jobs.find(group, schedulingOf(group), spare, check.deletableEnd, found));
     }
 
     private void answered(Partition partition, Check check, long deletableEnd) {

@@ -2,10 +2,11 @@ package moldau.broker.share;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.OptionalLong;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import moldau.state.share.RecordTraits;
 import moldau.state.share.Scheduling;
 import moldau.state.share.UpcomingRecord;
@@ -18,8 +19,17 @@ import moldau.wire.batch.Records;
 
 /// Reads from the records of a batch what a group's [Scheduling] asks about: key, age, and the time in a header.
 ///
-/// @param unreadable hears the offset of a record whose header names no time; it is delivered as if it had none
-record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable) {
+/// @param keepsDeadLetters whether a record whose header has no valid time is given up, so that it neither runs early
+///     nor waits until retention deletes it. Without dead letters that would discard it, so it is not delayed
+/// @param untimed hears of each record that does not wait for the time in its header
+record TraitsReader(Scheduling scheduling, long wallMs, boolean keepsDeadLetters, Consumer<RecordTraits> untimed) {
+    /// A later time is a mistake, such as microseconds in place of milliseconds.
+    static final long DELAY_MS_MAX = Duration.ofDays(3_653).toMillis();
+
+    /// In place of a time: the header has none that is valid.
+    private static final long INVALID = -2;
+    /// In place of a time: the record's headers are too large to be read.
+    private static final long UNSEEN = -3;
     private static final int TIME_BYTES_MAX = 64;
     /// So many digits always fit into a long.
     private static final int DIGITS_MAX = 18;
@@ -80,7 +90,11 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
     /// @param isWhole false for a record that is too large to unpack, which is delivered as if it had no headers
     /// @param passedHash of the key of such a record
     private RecordTraits traitsOf(Records at, boolean isWhole, long passedHash) {
-        long notBeforeMs = notBeforeMs(at, isWhole);
+        long headerMs = notBeforeMs(at, isWhole);
+        // The timestamp counts too, so that a broker whose clock has fallen back by years gives up no jobs.
+        boolean isTooFar = headerMs - DELAY_MS_MAX > Math.max(wallMs, at.timestamp());
+        boolean isMistimed = keepsDeadLetters && (headerMs == INVALID || isTooFar);
+        long notBeforeMs = isMistimed ? Batch.NO_TIMESTAMP : Math.max(Batch.NO_TIMESTAMP, headerMs);
         // A record does not age while it waits for its time. One without a timestamp has no age.
         long bornMs = Math.max(at.timestamp(), notBeforeMs);
         boolean isExpired = scheduling.ttlMs() >= 0 && bornMs >= 0 && wallMs - bornMs > scheduling.ttlMs();
@@ -89,7 +103,9 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
             long hash = isWhole ? hash(HASH_BASIS, at.key()) : passedHash;
             key = hash == RecordTraits.NO_KEY ? HASH_BASIS : hash;
         }
-        return new RecordTraits(at.offset(), key, notBeforeMs, notBeforeMs - wallMs, isExpired);
+        var traits = new RecordTraits(at.offset(), key, notBeforeMs, notBeforeMs - wallMs, isExpired || isMistimed);
+        if (isMistimed || headerMs == INVALID || headerMs == UNSEEN) untimed.accept(traits);
+        return traits;
     }
 
     private static long hash(long before, ByteBuffer key) {
@@ -101,18 +117,14 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
     /// Of several headers of that name the last counts, as with Kafka's `lastHeader`.
     private long notBeforeMs(Records at, boolean isWhole) {
         if (scheduling.notBeforeHeader().isEmpty()) return Batch.NO_TIMESTAMP;
-        if (at.headerCount() > 0 && !(isWhole && at.headersFit())) {
-            unreadable.accept(at.offset());
-            return Batch.NO_TIMESTAMP;
-        }
+        if (at.headerCount() > 0 && !(isWhole && at.headersFit())) return UNSEEN;
         for (Header each : at.headers().reversed()) {
             if (!each.key().equalsIgnoreCase(scheduling.notBeforeHeader())) continue;
-            if (each.value() == null) break;
+            if (each.value() == null || !each.value().hasRemaining()) break;
             OptionalLong time = time(each.value());
             // Zero is a usual way to say "at once". Other small numbers are seconds, or a delay in place of a time.
             boolean isTooSmall = time.orElse(0) > 0 && time.orElse(0) < EPOCH_SECONDS_MAX;
-            if (time.isEmpty() || isTooSmall) unreadable.accept(at.offset());
-            return Math.max(Batch.NO_TIMESTAMP, time.orElse(Batch.NO_TIMESTAMP));
+            return time.isEmpty() || isTooSmall ? INVALID : Math.max(Batch.NO_TIMESTAMP, time.getAsLong());
         }
         return Batch.NO_TIMESTAMP;
     }

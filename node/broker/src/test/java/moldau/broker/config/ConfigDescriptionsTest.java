@@ -64,10 +64,17 @@ class ConfigDescriptionsTest {
     private static final Map<String, String> ELR = Map.of("min.insync.replicas", "1");
 
     @Test
-    void theDefaultOfCopyingIntoDeadLettersIsTheOneInEffect() {
-        ConfigEntry entry = ConfigDescriptions.group(layers(COARSE), Map.of("errors.deadletterqueue.topic.name", "dlq"),
-                Set.of("errors.deadletterqueue.copy.record.enable")).getFirst();
-        assertEquals(List.of("true", "true"), List.of(entry.value(), entry.synonyms().getLast().value()));
+    void theDefaultsOfAQueueAreTheOnesInEffect() {
+        assertEquals(List.of("dlq.g", "earliest", "read_committed", "1000"), defaultsOfQueue(""));
+        assertEquals(List.of("", "latest", "read_uncommitted", "0"),
+                defaultsOfQueue("moldau.share.kafka.defaults=true"));
+    }
+
+    private static List<String> defaultsOfQueue(String settings) {
+        return ConfigDescriptions.group(layers(settings), Map.of(), () -> "dlq.g",
+                        Set.of("errors.deadletterqueue.topic.name", "share.auto.offset.reset", "share.isolation.level",
+                                "moldau.share.retry.backoff.ms"))
+                .stream().filter(each -> each.source() == ConfigSource.DEFAULT).map(ConfigEntry::value).toList();
     }
 
     @Test
@@ -81,7 +88,7 @@ class ConfigDescriptionsTest {
         assertEquals(golden.get("all brokers"),
                 Described.all(ConfigDescriptions.allBrokers(layers, Set.of())));
         assertEquals(golden.get("group g1"),
-                Described.all(ConfigDescriptions.group(layers, Map.of(), Set.of())));
+                Described.all(ConfigDescriptions.group(layers, Map.of(), () -> "", Set.of())));
         assertEquals(golden.get("client metrics cm"),
                 Described.all(ConfigDescriptions.clientMetrics(Map.of(), Set.of())));
     }
@@ -123,7 +130,7 @@ class ConfigDescriptionsTest {
                 topic(layers, Map.of("cleanup.policy", ""))));
         assertEquals(golden.get("group g1"), Described.set(ConfigDescriptions.group(layers,
                 Map.of("consumer.session.timeout.ms", "50000",
-                        "share.auto.offset.reset", "by_duration:PT1H"), Set.of())));
+                        "share.auto.offset.reset", "by_duration:PT1H"), () -> "", Set.of())));
         assertEquals(golden.get("client metrics cm"), Described.all(
                 ConfigDescriptions.clientMetrics(
                         Map.of("interval.ms", "1000", "metrics", "a.b"), Set.of())));
@@ -161,7 +168,7 @@ class ConfigDescriptionsTest {
                 Described.set(ConfigDescriptions.broker(after, Set.of())));
         assertEquals(golden.get("topic t1"), Described.set(topic(after, Map.of())));
         assertEquals(golden.get("group g1"), Described.set(ConfigDescriptions.group(
-                after, Map.of("consumer.heartbeat.interval.ms", "6000"), Set.of())));
+                after, Map.of("consumer.heartbeat.interval.ms", "6000"), () -> "", Set.of())));
     }
 
     @Test

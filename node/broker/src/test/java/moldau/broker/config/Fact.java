@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,13 @@ record Fact(String key, String type, String preset, String valid, String importa
     private static final Pattern RANGE =
             Pattern.compile("\\[(-?[\\d.]+),\\.\\.\\.(?:,(-?[\\d.]+))?].*");
     private static final Pattern WORDS = Pattern.compile("(?:\\(.*\\) )?\\[([\\w, ]+)]");
+
+    /// The defaults that differ from Kafka's on purpose.
+    static final Map<String, String> SAFER_DEFAULTS = Map.of(
+            "errors.deadletterqueue.auto.create.topics.enable", "true",
+            "errors.deadletterqueue.copy.record.enable", "true",
+            "share.auto.offset.reset", "earliest",
+            "share.isolation.level", "read_committed");
 
     static List<Fact> read(String file) {
         try (var in = Fact.class.getResourceAsStream(file)) {
@@ -64,7 +72,7 @@ record Fact(String key, String type, String preset, String valid, String importa
     }
 
     private <T> void assertPreset(Setting<T> setting) {
-        assertEquals(presetText(), setting.preset() == null ? "null"
+        assertEquals(SAFER_DEFAULTS.getOrDefault(key, presetText()), setting.preset() == null ? "null"
                 : setting.text(setting.preset()), key);
     }
 

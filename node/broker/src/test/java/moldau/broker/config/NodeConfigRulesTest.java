@@ -35,16 +35,6 @@ class NodeConfigRulesTest {
     }
 
     @Test
-    void deadLettersCopyTheirJobsByDefaultOnlyWithoutAcls() {
-        var copies = GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
-        Map<String, String> group = Map.of("errors.deadletterqueue.topic.name", "dlq.jobs");
-        NodeSettings guarded = Nodes.development(
-                Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"));
-        assertTrue(GroupConfigs.effective(ConfigLayers.of(node), group).get(copies));
-        assertFalse(GroupConfigs.effective(ConfigLayers.of(guarded), group).get(copies));
-    }
-
-    @Test
     void aTopicsSettingsAreKnownAndLegal() {
         refused(TOPIC, 40, "unknown.key", "1", "Unknown topic config name: unknown.key");
         refused(TOPIC, 40, "retention.ms", null, "Null value not supported for topic configs: "

@@ -2,6 +2,7 @@ package moldau.broker.share;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.nio.ByteBuffer;
@@ -18,22 +19,39 @@ import moldau.wire.batch.Head;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TraitsReaderTest {
     private static final long NEW_YEAR_MS = 1_767_225_600_000L;
 
+    @ParameterizedTest
+    @CsvSource({"0, false", "'', false", "1767225600000, false", "2035-01-01T00:00:00Z, false", "1767225600, true",
+        "tomorrow, true", "1767225600000000, true", "2037-01-01T00:00:00Z, true"})
+    void aJobWithoutAValidTimeIsGivenUpOnlyIfItBecomesADeadLetter(String header, boolean isInvalid) {
+        var reported = new ArrayList<RecordTraits>();
+        var scheduling = new Scheduling(0, 0, "at", false, -1);
+
+        RecordTraits job = read(new TraitsReader(scheduling, NEW_YEAR_MS, true, reported::add), header);
+
+        assertEquals(isInvalid, job.isExpired());
+        assertEquals(isInvalid ? List.of(job) : List.of(), reported);
+        assertFalse(isInvalid && job.dueInMs() > 0);
+        assertFalse(read(new TraitsReader(scheduling, NEW_YEAR_MS, false, _ -> {}), header).isExpired());
+    }
+
     @Test
-    void aTimeInSecondsIsReportedAndZeroIsNot() {
-        var reported = new ArrayList<Long>();
+    void aBrokerWhoseClockHasFallenBackGivesUpNoJob() {
+        var reader = new TraitsReader(new Scheduling(0, 0, "at", false, -1), 0, true, _ -> {});
+
+        assertFalse(read(reader, "2026-01-02T00:00:00Z").isExpired());
+    }
+
+    private static RecordTraits read(TraitsReader reader, String header) {
         try (var builder = new BatchBuilder(); var records = new Records()) {
-            for (long each : List.of(0L, NEW_YEAR_MS / 1000, NEW_YEAR_MS)) {
-                builder.append(0, null, new byte[0], List.of(Header.of("at", "" + each)));
-            }
-            var jobs = new TraitsReader(new Scheduling(0, 0, "at", false, -1), 0, reported::add)
-                    .of(new Batch().wrap(builder.build(Head.DEFAULT)), records);
-            for (int offset = 0; offset < 3; offset++) jobs.from(offset);
+            builder.append(NEW_YEAR_MS, null, new byte[0], List.of(Header.of("at", header)));
+            return reader.of(new Batch().wrap(builder.build(Head.DEFAULT)), records).from(0);
         }
-        assertEquals(List.of(1L), reported);
     }
 
     @Test
@@ -47,7 +65,7 @@ class TraitsReaderTest {
 
     @Test
     void aRecordThatIsTooLargeToUnpackKeepsItsKey() {
-        var reader = new TraitsReader(new Scheduling(0, 0, "", true, -1), NEW_YEAR_MS, _ -> {});
+        var reader = new TraitsReader(new Scheduling(0, 0, "", true, -1), NEW_YEAR_MS, true, _ -> {});
         String key = "spans two windows".repeat(4_000);
         try (var builder = new BatchBuilder().begin(); var records = new Records(100_000)) {
             builder.append(1, UTF_8.encode(key), ByteBuffer.allocate(200_000), List.of());

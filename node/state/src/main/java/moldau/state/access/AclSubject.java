@@ -8,7 +8,7 @@ import moldau.state.cluster.HostRange;
 /// @param principal type and name, such as `User:alice`
 /// @param host its IP address as text
 public record AclSubject(String principal, String host, UserGroups groups) {
-    private static final String ANYBODY = "User:*";
+    static final String ANYBODY = "User:*";
 
     /// Somebody who is in no group.
     public AclSubject(String principal, String host) {

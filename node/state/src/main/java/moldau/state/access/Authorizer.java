@@ -64,7 +64,7 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
 
     /// Whether an ACL's operation covers the requested one. ALLOW for READ, WRITE, DELETE or ALTER implies DESCRIBE,
     /// and for ALTER_CONFIGS implies DESCRIBE_CONFIGS. DENY implies nothing.
-    private static boolean covers(AclOperation given, AclOperation asked, boolean denies) {
+    static boolean covers(AclOperation given, AclOperation asked, boolean denies) {
         if (given == AclOperation.ALL || given == asked) return true;
         if (denies) return false;
         return switch (asked) {

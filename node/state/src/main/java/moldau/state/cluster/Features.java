@@ -16,7 +16,7 @@ public final class Features {
     public static final String STREAMS = "streams.version";
     public static final String TRANSACTION = "transaction.version";
 
-    /// The level of [#SHARE] from which there are dead letters (KIP-1191).
+    /// The level of [#SHARE] from which share coordinators know records that wait for their dead letters (KIP-1191).
     public static final short SHARE_DEAD_LETTERS = 2;
 
     /// 3.3-IV3, the lowest a 4.x controller works at.

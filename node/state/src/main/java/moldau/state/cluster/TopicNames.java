@@ -31,8 +31,15 @@ public final class TopicNames {
         return null;
     }
 
+    /// Replaces each character that a topic's name cannot have with a hyphen.
+    public static String withLegalCharacters(String text) {
+        char[] characters = text.toCharArray();
+        for (int i = 0; i < characters.length; i++) if (!isLegal(characters[i])) characters[i] = '-';
+        return new String(characters);
+    }
+
     /// The existing topic whose name collides with this one; null if there is none.
-    static String collision(ClusterImage image, String name) {
+    public static String collision(ClusterImage image, String name) {
         if (!hasCollisionCharacters(name)) return null;
         String folded = name.replace('.', '_');
         // Names that fold alike agree up to the first character that may differ.

@@ -9,10 +9,6 @@ package moldau.state.share;
 /// @param keepsDeadLetters whether what is given up goes to a topic
 public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean mayRenew, boolean keepsDeadLetters,
         Scheduling scheduling) {
-    public DeliveryRules withoutDeadLetters() {
-        return new DeliveryRules(lockMs, deliveriesMax, locksMax, mayRenew, false, scheduling);
-    }
-
     /// Returns how many records may be redelivered together after `deliveries` attempts, if `lotSize` were first
     /// delivered together. One of them may be crashing consumers, so from half the delivery limit on the groups shrink,
     /// and the last attempt is made alone.

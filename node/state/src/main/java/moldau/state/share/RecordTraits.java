@@ -6,6 +6,7 @@ package moldau.state.share;
 ///     no order
 /// @param notBeforeMs the time in its header, since 1970; negative without one
 /// @param dueInMs how long it is until it may be delivered; 0 or less if it may be
+/// @param isExpired whether it is given up instead of delivered: it is too old, or its header has no valid time
 public record RecordTraits(long offset, long key, long notBeforeMs, long dueInMs, boolean isExpired) {
     public static final long NO_KEY = 0;
 

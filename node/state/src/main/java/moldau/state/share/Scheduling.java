@@ -20,12 +20,7 @@ public record Scheduling(long backoffMs, long backoffMaxMs, String notBeforeHead
 
     /// Whether records may wait while later ones are delivered.
     boolean holdsBack() {
-        return isOrderedByKey || delays();
-    }
-
-    /// Whether records may wait for a time.
-    public boolean delays() {
-        return backoffMs > 0 || !notBeforeHeader.isEmpty();
+        return isOrderedByKey || backoffMs > 0 || !notBeforeHeader.isEmpty();
     }
 
     /// Whether what was learned from records under these settings also holds under the `other` ones.

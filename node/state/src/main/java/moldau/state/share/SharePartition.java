@@ -513,17 +513,18 @@ public final class SharePartition {
         return Math.min(expiryMs, backlog.nextDeadlineMs());
     }
 
-    /// The first records that wait for their dead letters, `countMax` at most; null if none does.
-    public StateBatch nextDeadLetters(int countMax) {
-        var dead = new ArrayList<StateBatch>(2);
+    /// The first records that wait for their dead letters, `countMax` at most, in ascending ranges.
+    public List<StateBatch> nextDeadLetters(int countMax) {
+        var dead = new ArrayList<StateBatch>();
+        long left = countMax;
         for (OffsetRun each : runs.values()) {
-            if (each.state == DeliveryState.ARCHIVING) StateBatch.append(dead, each.batch());
-            if (dead.size() > 1 || !dead.isEmpty() && dead.getFirst().size() >= countMax) break;
+            if (each.state != DeliveryState.ARCHIVING) continue;
+            long count = Math.min(left, each.size());
+            StateBatch.append(dead, each.batch().over(each.first, each.first + count - 1));
+            left -= count;
+            if (left == 0) break;
         }
-        if (dead.isEmpty()) return null;
-        StateBatch first = dead.getFirst();
-        return new StateBatch(
-                first.first(), Math.min(first.last(), first.first() + countMax - 1), first.state(), first.deliveries());
+        return dead;
     }
 
     /// The dead letters of these records are in their topic, or never will be.

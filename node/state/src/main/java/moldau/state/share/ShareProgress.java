@@ -123,6 +123,15 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
                 .map(each -> each.awaitsRedelivery() ? each.releasedAt(wallMs) : each).toList(), bitmap);
     }
 
+    /// The same for a cluster that does not know the state of waiting for a dead letter. Such records are stored as
+    /// available, so a leader that takes over before their letters are written delivers them once more.
+    public ShareProgress withoutArchiving() {
+        return new ShareProgress(start, finished, batches.stream()
+                .map(each -> each.state() != DeliveryState.ARCHIVING ? each
+                        : new StateBatch(each.first(), each.last(), DeliveryState.AVAILABLE, each.deliveries()))
+                .toList(), bitmap);
+    }
+
     private int timeBytes() {
         int bytes = 0;
         for (StateBatch each : batches) if (each.releasedWallMs() != StateBatch.NO_TIME) bytes += TIME_BYTES;

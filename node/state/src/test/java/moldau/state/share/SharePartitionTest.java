@@ -137,7 +137,7 @@ final class SharePartitionTest {
         assertFalse(acquisition(rules, demand).offerMarker(0));
 
         assertEquals(1, partition.start());
-        assertNull(partition.nextDeadLetters(10));
+        assertEquals(List.of(), partition.nextDeadLetters(10));
     }
 
     @Test

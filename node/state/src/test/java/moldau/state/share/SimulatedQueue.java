@@ -243,10 +243,12 @@ final class SimulatedQueue {
         private void flush() {
             if (isWriting || hasEnded) return;
             if (!machine.hasChanged()) {
-                StateBatch dead = machine.nextDeadLetters(3);
-                if (dead == null) return;
-                LongStream.rangeClosed(dead.first(), dead.last()).forEach(done::add);
-                machine.archived(dead.first(), dead.last());
+                List<StateBatch> dead = machine.nextDeadLetters(3);
+                if (dead.isEmpty()) return;
+                for (StateBatch each : dead) {
+                    LongStream.rangeClosed(each.first(), each.last()).forEach(done::add);
+                    machine.archived(each.first(), each.last());
+                }
             }
             isWriting = true;
             List<Long> waiting = accepted;

@@ -3,15 +3,11 @@ package moldau.console.api;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminConfigs;
-import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.AdminShareOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.DeadLetterSetup;
-import moldau.status.LeaderOffsets;
-import moldau.wire.Errors;
 import tools.jackson.core.JsonGenerator;
 
 /// What the page of a share group shows beyond that of a consumer group: its deliveries and its dead letters. A figure
@@ -19,7 +15,7 @@ import tools.jackson.core.JsonGenerator;
 ///
 /// @param deadLetterTopic empty if the group has none, and null if the caller may not read the group's settings
 /// @param deadLetters the records that the dead-letter topic holds, from all groups that write to it
-/// @param flaw why failed jobs would be discarded; null if they would not
+/// @param flaw why failed jobs cannot become dead letters; null if they can
 record QueueFacts(Map<TopicPartition, AdminShareOffsets.Standing> partitions, long deliveryLimit, long lockMs,
         String deadLetterTopic, long deadLetters, String flaw) {
     private static final String LIMIT = "share.delivery.count.limit";
@@ -36,25 +32,13 @@ record QueueFacts(Map<TopicPartition, AdminShareOffsets.Standing> partitions, lo
         }
         String topic = settings.get(TOPIC);
         return new QueueFacts(admin.shareOffsets().offsets(group, null), number(settings.get(LIMIT)),
-                number(settings.get(LOCK)), topic, topic == null || topic.isEmpty() ? UNKNOWN : records(admin, topic),
+                number(settings.get(LOCK)), topic,
+                topic == null || topic.isEmpty() ? UNKNOWN : DeadLetterSetup.count(admin, topic),
                 DeadLetterSetup.flaw(admin, group));
     }
 
     private static long number(String text) {
         return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : UNKNOWN;
-    }
-
-    private static long records(ClusterAdmin admin, String topic) {
-        try {
-            List<TopicPartition> all = admin.topics().partitions(topic);
-            Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, all, AdminOffsets.EARLIEST);
-            Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, starts.keySet(), AdminOffsets.LATEST);
-            return ends.size() < all.size() ? UNKNOWN
-                    : all.stream().mapToLong(each -> ends.get(each) - starts.get(each)).sum();
-        } catch (Refused refused) {
-            // The topic can be created with the first dead letter.
-            return refused.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? 0 : UNKNOWN;
-        }
     }
 
     void write(JsonGenerator json, long notDue) {

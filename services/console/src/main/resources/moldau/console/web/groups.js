@@ -281,7 +281,9 @@ function members(all) {
 function deliveries({ unfinished, notDue, redeliveries, deliveryLimit, lockMs, deadLetterTopic, deadLetters, flaw }) {
   const count = (n) => (n < 0 ? '–' : fmt.int(n));
   const line = (what, value) => h('div.lv', {}, h('span.cut', {}, what), h('span.v', {}, value));
-  const topic = h('a.link', { href: `messages?topic=${encodeURIComponent(deadLetterTopic)}` }, deadLetterTopic);
+  // The topic is created with the first dead letter, so there may be nothing to link to.
+  const href = `messages?topic=${encodeURIComponent(deadLetterTopic)}`;
+  const topic = deadLetters === 0 ? deadLetterTopic : h('a.link', { href }, deadLetterTopic);
   const onclick = () => replay({ topic: deadLetterTopic, group: current, done: refresh });
   const sendBack = h('button.btn.tiny.changes', { 'data-key': 'replay', onclick }, 'Send dead letters back…');
   return h(
@@ -298,7 +300,7 @@ function deliveries({ unfinished, notDue, redeliveries, deliveryLimit, lockMs, d
       line('Time to acknowledge a delivery', behind(lockMs)),
       deadLetterTopic
         ? line(['Dead letters in ', topic], count(deadLetters))
-        : line('Dead letters', deadLetterTopic === null ? '–' : 'discarded, because no topic is set'),
+        : line('Dead letters', deadLetterTopic === null ? '–' : 'discarded, because the group has no topic for them'),
       flaw && h('p.warn', {}, flaw),
     ),
   );

@@ -183,6 +183,8 @@ final class EverythingProfile {
         SETTINGS.lines().map(line -> line.split("=")).forEach(pair -> into.put(pair[0], pair[1]));
         into.put("share.coordinator.state.topic.replication.factor", "" + storage.replicas());
         into.put("share.coordinator.state.topic.min.isr", "" + storage.inSyncMin());
+        // The budget of faults counts on this number for every topic, also for one that a broker creates.
+        if (JobQueue.hasDefaults(seed)) into.put("default.replication.factor", "" + storage.replicas());
         var chance = new Chance(seed, "everything", 4);
         into.put("follower.fetch.last.tiered.offset.enable", "" + (chance.below(2) == 0));
         if (chance.below(3) == 0) into.put("moldau.share.memory.bytes", "" + (256 << chance.below(7)));

@@ -23,12 +23,14 @@ import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
 
 /// A topic that a share group works off as a queue, with delays, order by key and dead letters. What is promised of it
-/// is in the [QueueLedger] and the [TurnLedger]. When the faults have ended it must drain (I71).
+/// is in the [QueueLedger] and the [TurnLedger]. When the faults have ended it must drain (I71). In some seeds the
+/// groups have no settings at all, and the broker creates the topic of the dead letters.
 final class JobQueue {
     static final String TOPIC = "jobs";
     static final String GROUP = "workers";
     static final String DUE_HEADER = "due";
     private static final String DEAD_LETTERS = "dlq.jobs";
+    private static final int ONE_IN_DEFAULTS = 3;
     private static final int WORKERS = 2;
     private static final int ONE_IN_PURGED = 4;
 
@@ -46,6 +48,7 @@ final class JobQueue {
     private final QueueAuditor auditor;
     /// Whether the first partition has jobs for tomorrow, which are deleted when the faults have ended.
     private final boolean isPurged;
+    private final boolean hasDefaults;
     private String undrained = "nobody has said where the group stands";
 
     JobQueue(Stage stage, Cluster cluster, ReplicaLedger replicas, RetryingAdmin admin) {
@@ -55,13 +58,19 @@ final class JobQueue {
         this.admin = admin;
         this.chance = new Chance(stage.plan().seed(), TOPIC, 0);
         this.partitions = Stage.partitions(TOPIC, 2 + chance.below(2));
-        this.isPurged = chance.below(ONE_IN_PURGED) == 0;
+        this.hasDefaults = hasDefaults(stage.plan().seed());
+        this.isPurged = chance.below(ONE_IN_PURGED) == 0 && !hasDefaults;
         this.ledger = new QueueLedger(stage.verdict(), index -> stage.starts().requested(partitions.get(index)));
         this.turns = new TurnLedger(stage.verdict(), partitions.size());
         this.sender = new JobSender(stage, ledger, partitions, isPurged);
         for (int i = 1; i <= WORKERS; i++) workers.add(new JobWorker(stage, ledger, i));
-        this.deadLetters = new TopicReader(stage, DEAD_LETTERS, 1, this::readDeadLetter);
+        this.deadLetters = new TopicReader(stage, hasDefaults ? "dlq." + GROUP : DEAD_LETTERS, 1, this::readDeadLetter);
         this.auditor = new QueueAuditor(stage, ledger, partitions.size());
+    }
+
+    /// Whether the groups of this seed have no settings, so that a job's key and header mean nothing.
+    static boolean hasDefaults(long seed) {
+        return new Chance(seed, "queue defaults", 0).below(ONE_IN_DEFAULTS) == 0;
     }
 
     private CreateTopicsRequest.Topic wish() {
@@ -72,7 +81,7 @@ final class JobQueue {
     /// Lets the topic begin with all its old jobs expired. The groups then have their settings from the start.
     void inherit(SeedPast past) {
         past.add(wish(), Set.of(PastTrait.EXPIRED), PastRecord.Author.UNIQUE);
-        past.configure(groupConfigs());
+        if (!hasDefaults) past.configure(groupConfigs());
     }
 
     List<Resident> clients() {
@@ -83,13 +92,19 @@ final class JobQueue {
     void start() {
         var takesLetters = new CreateTopicsRequest.Config("errors.deadletterqueue.group.enable", "true");
         var jobs = wish();
+        if (hasDefaults) {
+            admin.create(jobs, this::startSending);
+            return;
+        }
         admin.create(Everything.topic(stage, DEAD_LETTERS, 1, List.of(takesLetters)), () -> admin.insist(
                 groupConfigs(), IncrementalAlterConfigsResponse.class,
                 answer -> answer.responses().stream().allMatch(each -> each.errorCode() == Errors.NONE),
-                () -> admin.create(jobs, () -> {
-                    sender.start();
-                    deadLetters.start();
-                })));
+                () -> admin.create(jobs, this::startSending)));
+    }
+
+    private void startSending() {
+        sender.start();
+        deadLetters.start();
     }
 
     private IncrementalAlterConfigsRequest groupConfigs() {
@@ -130,7 +145,7 @@ final class JobQueue {
     }
 
     private void readDeadLetter(Received letter) {
-        stage.reached().saw("a dead letter was read");
+        stage.reached().saw(hasDefaults ? "a dead letter was read from the broker's topic" : "a dead letter was read");
         var place = new QueueLedger.Place((int) number(letter, "partition"), number(letter, "offset"));
         ledger.deadLetter(place, letter.value() == null ? -1 : Tag.record(letter));
     }

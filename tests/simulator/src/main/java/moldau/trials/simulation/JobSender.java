@@ -88,7 +88,9 @@ final class JobSender {
     private CompletableFuture<Sent> send(TopicPartition partition, long dueMs) {
         long number = stage.ledger().sending(partition, 0);
         String key = chance.below(ONE_IN_WITHOUT_KEY) == 0 ? null : "k" + chance.below(KEYS);
-        ledger.sending(new QueueLedger.Job(number, key, dueMs, chance.below(ONE_IN_POISONED) == 0));
+        boolean isPoison = chance.below(ONE_IN_POISONED) == 0;
+        ledger.sending(JobQueue.hasDefaults(stage.plan().seed()) ? new QueueLedger.Job(number, null, 0, isPoison)
+                : new QueueLedger.Job(number, key, dueMs, isPoison));
         List<Header> headers = dueMs == 0 ? List.of()
                 : List.of(new Header(JobQueue.DUE_HEADER, ByteBuffer.wrap(ascii("" + dueMs))));
         byte[] value = Tag.of(number, partition, stage.profile().load().valueBytes());

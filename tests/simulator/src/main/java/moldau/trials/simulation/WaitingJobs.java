@@ -120,6 +120,7 @@ final class WaitingJobs implements FocusScenario {
                 "share.auto.offset.reset", "earliest",
                 "share.record.lock.duration.ms", "2000",
                 "moldau.share.order.by.key", "true",
+                "moldau.share.retry.backoff.ms", "0",
                 "moldau.share.not.before.header", JobQueue.DUE_HEADER,
                 "errors.deadletterqueue.topic.name", DEAD_LETTERS,
                 "errors.deadletterqueue.copy.record.enable", "true");

@@ -96,6 +96,21 @@ class DelayedJobsKeptTest extends TieredNodeFixture {
     }
 
     @Test
+    void aRetentionThatNobodyHasSetWaitsForTheFirstWorkerBeyondAWeek() {
+        beginWithoutWorker("segment.ms=500", "moldau.share.not.before.header=at");
+        universe.run(2 * SECOND);
+        send(0, "expires");
+        send(clients.clock().wallMs() + Duration.ofDays(300).toMillis(), "renewal");
+        for (int week = 0; week < 3; week++) {
+            for (String each : List.of("node", "second")) {
+                universe.host(each).clock().jumpWall(Duration.ofDays(8).toMillis());
+            }
+            universe.run(10 * SECOND);
+            assertEquals(1, earliest());
+        }
+    }
+
+    @Test
     void aTimeInMicrosecondsDoesNotStopRetention() {
         begin("retention.ms=5000", "moldau.share.not.before.header=at");
         send(1_000 * clients.clock().wallMs(), "mistake");

@@ -268,7 +268,7 @@ class ShareConsumerCallsTest {
 
     @Test
     void aLastDeliverySharesItsPollWithNoRecordOfAnotherPartition() throws Exception {
-        set("lethal", "share.auto.offset.reset", "earliest");
+        set("lethal", "moldau.share.retry.backoff.ms", "0");
         set("lethal", "share.delivery.count.limit", "3");
         admin.createTopics(List.of(new NewTopic("lethal", 3, (short) 1))).all().get();
         for (int each = 0; each < 3; each++) producer.send(new ProducerRecord<>("lethal", each, null, "p" + each));
@@ -356,9 +356,9 @@ class ShareConsumerCallsTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /// A topic with one batch, and a group of the same name that begins at its first record.
+    /// A topic with one batch, and a group of the same name that has no backoff.
     private static Uuid queue(String name, String... values) throws Exception {
-        set(name, "share.auto.offset.reset", "earliest");
+        set(name, "moldau.share.retry.backoff.ms", "0");
         Uuid id = admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).topicId(name).get();
         send(name, values);
         return id;

@@ -1,6 +1,9 @@
 package moldau.trials.node;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,17 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import moldau.trials.kit.TestNode;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -38,8 +30,17 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Share groups as Apache Kafka's own share consumer and admin client find them.
 @Timeout(120)
@@ -54,7 +55,7 @@ class ShareGroupsTest {
     static void start() {
         node = TestNode.alone(home, Map.of("share.coordinator.state.topic.num.partitions", "3", "moldau.loops", "2",
                 "group.share.min.record.lock.duration.ms", "1000", "transaction.state.log.num.partitions", "1",
-                "errors.deadletterqueue.auto.create.topics.enable", "true", "default.replication.factor", "2"));
+                "default.replication.factor", "2"));
         admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()));
     }
 
@@ -159,16 +160,16 @@ class ShareGroupsTest {
     @Test
     void recordsWaitForTheirTimeAndTheirKeyAndExpire() throws Exception {
         create("planned", 1, "moldau.share.not.before.header=at", "moldau.share.order.by.key=true",
-                "moldau.share.ttl.ms=3600000");
+                "moldau.share.ttl.ms=3600000", "errors.deadletterqueue.topic.name=");
         long soonMs = System.currentTimeMillis() + 1_500;
         try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", node.bootstrap()),
                 new StringSerializer(), new StringSerializer())) {
-            producer.send(job("c", "next century", null, "2100-01-01T00:00:00Z"));
+            producer.send(job("c", "next year", null, Instant.now().plus(Duration.ofDays(365)).toString()));
             producer.send(job("c", "behind it", null, null));
             producer.send(job("a", "a1", null, null));
             producer.send(job("a", "a2", null, "" + soonMs));
             producer.send(job("b", "stale", 1L, null));
-            producer.send(job("b", "b1", null, "no time"));
+            producer.send(job("b", "b1", null, "0"));
             producer.send(job("a", "a3", null, null));
         }
         var seen = new ArrayList<String>();
@@ -325,7 +326,7 @@ class ShareGroupsTest {
     }
 
     private static void set(String name, String... settings) throws Exception {
-        var changes = Stream.of(settings).map(text -> text.split("="))
+        var changes = Stream.of(settings).map(text -> text.split("=", 2))
                 .map(pair -> new AlterConfigOp(new ConfigEntry(pair[0], pair[1]), AlterConfigOp.OpType.SET)).toList();
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), changes)).all().get();
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("long")
 class WaitingJobsOnNodeTest {
-    private static final String NEXT_CENTURY = "2100-01-01T00:00:00Z";
+    private static final String NEXT_YEAR = Instant.now().plus(Duration.ofDays(365)).toString();
 
     @TempDir
     static Path home;
@@ -212,7 +213,7 @@ class WaitingJobsOnNodeTest {
 
     @Test
     void theCopyOfAnAbortedJobIsDroppedWhenTheGroupAsksForCommittedOnes() throws Exception {
-        create("aborted", 1, "moldau.share.not.before.header=at");
+        create("aborted", 1, "moldau.share.not.before.header=at", "share.isolation.level=read_uncommitted");
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", node.bootstrap(), "transactional.id", "aborted"),
                 new StringSerializer(), new StringSerializer()); var worker = worker("aborted")) {
@@ -243,7 +244,7 @@ class WaitingJobsOnNodeTest {
     }
 
     private static ProducerRecord<String, String> waiting(ProducerRecord<String, String> job) {
-        job.headers().add("at", NEXT_CENTURY.getBytes(StandardCharsets.UTF_8));
+        job.headers().add("at", NEXT_YEAR.getBytes(StandardCharsets.UTF_8));
         return job;
     }
 

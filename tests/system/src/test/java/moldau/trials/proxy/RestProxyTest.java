@@ -545,7 +545,6 @@ class RestProxyTest {
     void jobsComeAgainUntilTheyAreAcknowledged() throws IOException {
         user.post(create("jobs", 1), "0\n1\n2").expect(200);
         admin.configs().alter(AdminConfigs.GROUP, "workers", List.of(
-                new ConfigOp("share.auto.offset.reset", ConfigOp.SET, "earliest"),
                 new ConfigOp("share.record.lock.duration.ms", ConfigOp.SET, "60000")));
         String queue = "/queues/workers/";
         String take = queue + "take?topic=jobs&limit=3";

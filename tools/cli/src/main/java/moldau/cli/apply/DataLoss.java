@@ -11,7 +11,7 @@ record DataLoss(UnaryOperator<String> before, UnaryOperator<String> after) {
     private static final String POLICY = "cleanup.policy";
     private static final String DELETE = "delete";
     private static final String COMPACT = "compact";
-    private static final String NO_DEAD_LETTERS = "discards what would become dead letters";
+    private static final String NO_DEAD_LETTERS = "keeps failed jobs from becoming dead letters";
 
     /// @return the end of a sentence that says what is lost; empty if nothing is
     Optional<String> of(String key) {
@@ -24,7 +24,7 @@ record DataLoss(UnaryOperator<String> before, UnaryOperator<String> after) {
                     .or(() -> when(gains(DELETE), "lets retention delete records"));
             case "remote.storage.enable" -> when(turns(key, false), "deletes the records in remote storage");
             case "unclean.leader.election.enable" -> when(turns(key, true), "lets an election lose records");
-            case "moldau.share.ttl.ms", "share.delivery.count.limit" -> when(shrinks(key), "discards jobs sooner");
+            case "moldau.share.ttl.ms", "share.delivery.count.limit" -> when(shrinks(key), "gives up jobs sooner");
             case "errors.deadletterqueue.group.enable" -> when(turns(key, false), NO_DEAD_LETTERS);
             case "errors.deadletterqueue.topic.name" -> when(isCleared(key), NO_DEAD_LETTERS);
             case "moldau.share.not.before.header" -> when(isCleared(key), "lets retention delete delayed jobs");

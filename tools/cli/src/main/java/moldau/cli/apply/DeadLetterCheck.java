@@ -34,7 +34,7 @@ final class DeadLetterCheck {
         this.stateNow = TopicState.of(draft.cluster.admin(), topics);
     }
 
-    /// Warns of each queue that will discard its failed jobs, and returns a loss for each that keeps them today.
+    /// Warns of each queue that will be unable to write dead letters, and returns a loss for each that can today.
     List<FileProblem> losses() {
         var losses = new ArrayList<FileProblem>();
         draft.groups.forEach((group, settings) -> {
@@ -43,8 +43,7 @@ final class DeadLetterCheck {
             try {
                 flaw = topic.isEmpty() ? null : flaw(topic);
             } catch (Refused e) {
-                draft.warn("group " + group + ": Failed jobs may be discarded, because their dead-letter topic cannot"
-                        + " be checked: " + e.getMessage());
+                draft.warn("group " + group + ": its dead-letter topic cannot be checked: " + e.getMessage());
                 return;
             }
             if (flaw == null) return;
@@ -72,7 +71,7 @@ final class DeadLetterCheck {
     private String flaw(String topic) {
         if (flawOfName.apply(topic) instanceof String flaw) return flaw;
         TopicState state = stateAfterPlan(topic);
-        boolean isCreated = state == TopicState.MISSING && "true".equals(draft.brokerSettings().get(CREATES));
+        boolean isCreated = state == TopicState.MISSING && !"false".equals(draft.brokerSettings().get(CREATES));
         return isCreated ? null : state.flaw(topic);
     }
 

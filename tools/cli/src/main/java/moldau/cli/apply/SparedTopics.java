@@ -9,10 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.ConfigSource;
 import moldau.cli.stream.InternalTopics;
 import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.status.DeadLetterSetup;
 import moldau.status.EachBroker;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -43,6 +46,7 @@ final class SparedTopics {
         if (!spared.isEmpty()) spared.addAll(topics.stream().filter(HEARTBEATS.asMatchPredicate()).toList());
         spared.addAll(ofConnect(topics));
         spared.addAll(ofWarnings(admin));
+        spared.addAll(ofQueues(admin));
         for (String each : topics) {
             if (InternalTopics.isInternal(each) || OF_OTHER_TOOLS.matcher(each).matches()) spared.add(each);
         }
@@ -77,6 +81,21 @@ final class SparedTopics {
             alike.computeIfAbsent(name.group(1) + "*" + name.group(3), _ -> new HashSet<>()).add(each);
         }
         return alike.values().stream().filter(each -> each.size() >= CONNECT_TOPICS).flatMap(Set::stream).toList();
+    }
+
+    /// The dead-letter topics of the share groups that name none.
+    private static List<String> ofQueues(ClusterAdmin admin) {
+        try {
+            List<String> groups = admin.groups().list(List.of(), List.of()).stream()
+                    .filter(each -> each.protocolType().equals("share")).map(each -> each.groupId()).toList();
+            return admin.configs().ofEach(AdminConfigs.GROUP, groups, List.of(DeadLetterSetup.TOPIC)).values().stream()
+                    .flatMap(List::stream).filter(each -> each.configSource() == ConfigSource.DEFAULT.code())
+                    .map(DescribeConfigsResponse.Config::value).toList();
+        } catch (Refused | Unreachable e) {
+            if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
+            // Deleting a topic needs the user's consent in any case, so a coordinator that is down stops no plan.
+            return List.of();
+        }
     }
 
     private static List<String> ofWarnings(ClusterAdmin admin) {

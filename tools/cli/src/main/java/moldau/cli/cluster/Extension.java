@@ -96,6 +96,7 @@ enum Extension {
                     HTTP.unless(value, "");
             // These settings only permit or limit features that other settings turn on.
             case "moldau.remote.compact", "moldau.share.retry.backoff.max.ms" -> null;
+            case "moldau.share.kafka.defaults" -> null;
             case "moldau.mirror" -> MIRRORS.unless(value, "");
             case "moldau.mirror.moved.to" -> MOVED_TOPICS.unless(value, "");
             case "moldau.restore.from" -> RESTORES.unless(value, "");

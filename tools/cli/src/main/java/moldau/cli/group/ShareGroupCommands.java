@@ -1,6 +1,7 @@
 package moldau.cli.group;
 
 import java.util.List;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
@@ -42,11 +43,17 @@ final class ShareGroupCommands {
         LagTotal total = LagTotal.of(lags);
         terminal.out().println(group.groupId() + ": " + group.groupState() + ", members " + group.members().size()
                 + ", lag " + total.text() + ", share group at epoch " + group.groupEpoch()
-                + (total.notDue() > 0 ? ", " + total.notDue() + " not due" : ""));
+                + (total.notDue() > 0 ? ", " + total.notDue() + " not due" : "") + deadLetters(cluster, group));
         if (lags.isEmpty()) return Exit.OK;
         terminal.out().println();
         table.print(terminal.out());
         return Exit.OK;
+    }
+
+    private static String deadLetters(ClusterClients cluster, ShareGroupDescribeResponse.Group group) {
+        String topic = DeadLetterSetup.topicOf(cluster.admin(), group.groupId());
+        long count = topic.isEmpty() ? 0 : DeadLetterSetup.count(cluster.admin(), topic);
+        return count > 0 ? ", " + Amounts.many(count, "dead letter") + " in " + topic : "";
     }
 
     static int members(Terminal terminal, ShareGroupDescribeResponse.Group group, boolean isJson) {

@@ -15,6 +15,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.AdminShareOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
@@ -45,7 +46,7 @@ final class ConsumeQueue {
         String group = given.get("--share", "");
         var partitions = cluster.admin().topics().allPartitions(topics);
         AdminShareOffsets shares = cluster.admin().shareOffsets();
-        if (fromBeginning) begin(cluster.admin(), group, partitions);
+        if (fromBeginning && !beginsAtEarliest(cluster.admin(), group)) begin(cluster.admin(), group, partitions);
         var settings = new HashMap<>(cluster.settings());
         Session.choose(settings, given, "--share", "group.id", group);
         long max = given.number("--max", Long.MAX_VALUE);
@@ -59,6 +60,11 @@ final class ConsumeQueue {
                 if (shares.offsets(group, partitions).values().stream().allMatch(each -> each.lag() == 0)) return;
             }
         }
+    }
+
+    private static boolean beginsAtEarliest(ClusterAdmin admin, String group) {
+        return admin.configs().ofEach(AdminConfigs.GROUP, List.of(group), List.of("share.auto.offset.reset"))
+                .getOrDefault(group, List.of()).stream().anyMatch(each -> "earliest".equals(each.value()));
     }
 
     private static void begin(ClusterAdmin admin, String group, List<TopicPartition> partitions) {

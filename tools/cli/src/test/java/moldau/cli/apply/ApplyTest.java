@@ -206,7 +206,8 @@ class ApplyTest {
                 groups | moldau.share.order.by.key: true | moldau.share.ttl.ms: 1h | loss
                 groups | moldau.share.ttl.ms: 1h | | safe
                 groups | share.delivery.count.limit: 9 | | loss
-                groups | errors.deadletterqueue.topic.name: dlq.a | | loss
+                groups | errors.deadletterqueue.topic.name: dlq.a | | safe
+                groups | errors.deadletterqueue.topic.name: dlq.a | errors.deadletterqueue.topic.name: '' | loss
                 """.lines().toList();
         for (int i = 0; i < rows.size(); i++) {
             String[] row = rows.get(i).split("\\|");
@@ -314,9 +315,10 @@ class ApplyTest {
     void thePlanIsCheckedAsAWhole() {
         String file = "groups: {workers: {settings: {errors.deadletterqueue.topic.name: %s}}}\n"
                 + "topics: {dlq.jobs: {settings: {%s}}}";
-        assertTrue(apply(file.formatted("dlq.jobs", ""), "--dry-run").err().contains("Failed jobs are discarded"));
+        assertTrue(apply(file.formatted("dlq.jobs", ""), "--dry-run").err().contains("cannot become dead letters"));
         assertEquals("", apply(file.formatted("dlq.jobs", ENABLED)).err());
-        assertRefused("dlq.jbos does not exist", () -> apply(file.formatted("dlq.jbos", ENABLED)));
+        assertRefused("does not begin with 'dlq.'", () -> apply(file.formatted("dql.jobs", ENABLED)));
+        assertEquals("", apply(file.formatted("dlq.created", ENABLED), "--dry-run").err());
         assertRefused("workers writes its dead letters to dlq.jobs", () -> apply("topics: {}", "--prune"));
         assertTrue(apply("topics: {a: {settings: {min.insync.replicas: 2}}}").err().contains("cannot be met"));
     }
