@@ -53,8 +53,9 @@ class ConsoleFiguresTest {
             console.await("/api/groups/workers", "\"queue\":{\"unfinished\":1,\"redeliveries\":1,\"deliveryLimit\":5",
                     "\"deadLetterTopic\":\"dlq.jobs\",\"deadLetters\":1");
             console.await("/api/topics/dlq.jobs/records", "mail", "t-1");
-            admin.topics().delete("dlq.jobs");
-            console.await("/api/groups/workers", "dlq.jobs does not exist");
+            admin.configs().alter(AdminConfigs.TOPIC, "dlq.jobs",
+                    List.of(new ConfigOp("errors.deadletterqueue.group.enable", ConfigOp.SET, "false")));
+            console.await("/api/groups/workers", "dlq.jobs lacks");
             console.await("/api/groups", "\"name\":\"workers\",\"kind\":\"share\",\"state\":\"Empty\"");
             console.await("/metrics", "share_group_count{state=\"Empty\"} 1", "num_partitions{state=\"active\"} 1");
 

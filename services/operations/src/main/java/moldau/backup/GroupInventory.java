@@ -101,7 +101,7 @@ final class GroupInventory {
     }
 
     /// A share group reads a partition that was added to its topic from the first record, but has no offset there until
-    /// a member has seen it. Without one, the restored group would begin at the end.
+    /// a member has seen it. Without one, the restored group may begin at the end.
     private static GroupOffsets share(String group,
             Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> states, LeaderSnapshot cluster) {
         var starts = new TreeMap<TopicPartition, Offset>();

@@ -25,8 +25,8 @@ import moldau.wire.message.AlterShareGroupOffsetsResponse;
 import moldau.wire.message.DescribeShareGroupOffsetsRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 
-/// Reads and sets the start offsets of share groups. Without them, a share group would begin at the end of a promoted
-/// topic, and skip the records that were waiting for it.
+/// Reads and sets the start offsets of share groups. Without them, a share group would begin anew in a promoted
+/// topic, and repeat or skip records.
 ///
 /// Moldau also tells the state of the records beyond the start offset. From other brokers, those that are finished are
 /// delivered again. The request that sets an offset cannot carry the mirror's version. A late one can only make records
@@ -89,7 +89,7 @@ public final class ShareStarts {
     }
 
     /// Returns the partitions that the topic has gained while the group had no members. The group will read them from
-    /// their first record. A copy of the group does not know that they are new, and would begin at their end.
+    /// their first record. A copy of the group does not know that they are new, and may begin at their end.
     private static List<Integer> added(BrokerCalls cluster, DescribeShareGroupOffsetsResponse.Topic topic) {
         if (topic.partitions().isEmpty()) return List.of();
         var listed = new HashSet<Integer>();

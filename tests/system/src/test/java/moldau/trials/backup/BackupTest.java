@@ -428,7 +428,7 @@ class BackupTest {
         site.run("restore", backups, "--topics", "jobs", "--as", "jobs-newest");
         site.run("restore", backups, "--topics", "jobs", "--as", "jobs-until", "--until", untilMs);
 
-        // Without a start offset, the group would begin at the end.
+        // Without a start offset, the group may begin at the end.
         var starts = new ArrayList<String>();
         site.admin.shareOffsets().starts("stopped").forEach((each, at) -> starts.add(each + "@" + at.offset()));
         assertEquals(List.of("jobs-0@1", "jobs-newest-0@1", "jobs-newest-1@0", "jobs-until-0@1", "jobs-until-1@0"),

@@ -57,6 +57,7 @@ final class Broker implements AutoCloseable {
                 .with("auto.create.topics.enable", "false")
                 .with("group.coordinator.append.linger.ms", "0")
                 .with("share.coordinator.append.linger.ms", "0")
+                .with("moldau.share.kafka.defaults", "true")
                 .launch();
     }
 
