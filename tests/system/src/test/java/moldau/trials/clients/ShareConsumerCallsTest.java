@@ -356,9 +356,10 @@ class ShareConsumerCallsTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /// A topic with one batch, and a group of the same name that has no backoff.
+    /// A topic with one batch, and a group of the same name that has no backoff and no dead letters.
     private static Uuid queue(String name, String... values) throws Exception {
         set(name, "moldau.share.retry.backoff.ms", "0");
+        set(name, "errors.deadletterqueue.topic.name", "");
         Uuid id = admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).topicId(name).get();
         send(name, values);
         return id;

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("long")
 class WaitingJobsOnNodeTest {
+    private static final long LONG_AGO_MS = 1_000_000_000_000L;
     private static final String NEXT_YEAR = Instant.now().plus(Duration.ofDays(365)).toString();
 
     @TempDir
@@ -185,7 +186,8 @@ class WaitingJobsOnNodeTest {
         try (var worker = worker("overdue")) {
             for (int job = 199; job >= 0; ) {
                 for (var each : worker.poll(Duration.ofSeconds(10))) {
-                    assertEquals(List.of((long) job, sentMs + job, "key " + job, "" + job, "" + (200 - job)),
+                    assertEquals(List.of((long) job, sentMs + job, "key " + job, "" + job,
+                                    "" + (LONG_AGO_MS + 200 - job)),
                             List.of(each.offset(), each.timestamp(), each.key(), each.value(),
                                     new String(each.headers().lastHeader("at").value(), StandardCharsets.UTF_8)));
                     job--;
@@ -248,8 +250,8 @@ class WaitingJobsOnNodeTest {
         return job;
     }
 
-    private static ProducerRecord<String, String> due(ProducerRecord<String, String> job, long timeMs) {
-        job.headers().add("at", Long.toString(timeMs).getBytes(StandardCharsets.UTF_8));
+    private static ProducerRecord<String, String> due(ProducerRecord<String, String> job, long afterMs) {
+        job.headers().add("at", Long.toString(LONG_AGO_MS + afterMs).getBytes(StandardCharsets.UTF_8));
         return job;
     }
 
