@@ -191,7 +191,7 @@ public final class ConfigDescriptions {
     }
 
     private static String groupDefault(ConfigLayers layers, Setting<?> setting, Supplier<String> ownDeadLetters) {
-        if (GroupConfigs.chosenDefaults(layers).get(setting.key()) instanceof String chosen) return chosen;
+        if (ShareGroupConfigs.chosenDefaults(layers).get(setting.key()) instanceof String chosen) return chosen;
         return setting == GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME
                 ? ownDeadLetters.get() : ConfigLayers.textOfPreset(setting);
     }

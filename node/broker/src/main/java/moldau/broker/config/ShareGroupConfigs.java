@@ -15,6 +15,12 @@ import moldau.state.share.Scheduling;
 /// Caches the effective settings of each share group (KIP-932) under the current metadata. Groups without overrides
 /// share one result. Each event loop has its own instance.
 public final class ShareGroupConfigs implements ShareLimits.OfGroup {
+    private static final Map<String, String> KAFKA_DEFAULTS = Map.of(
+            GroupSettings.SHARE_AUTO_OFFSET_RESET.key(), "latest",
+            GroupSettings.SHARE_ISOLATION_LEVEL.key(), "read_uncommitted",
+            GroupSettings.MOLDAU_SHARE_RETRY_BACKOFF_MS.key(), "0",
+            GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.key(), "");
+
     private final Configs configs;
     private final Supplier<ClusterImage> image;
     private final Resolved<Terms> known;
@@ -68,6 +74,11 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
             if (terms(each.name()).hasDelays()) groups.add(each.name());
         }
         return groups;
+    }
+
+    /// The values that replace the defaults of [GroupSettings] on this broker.
+    static Map<String, String> chosenDefaults(ConfigLayers layers) {
+        return layers.effective().get(ShareGroupSettings.MOLDAU_SHARE_KAFKA_DEFAULTS) ? KAFKA_DEFAULTS : Map.of();
     }
 
     private static Terms terms(ConfigLayers layers, Map<String, String> own) {

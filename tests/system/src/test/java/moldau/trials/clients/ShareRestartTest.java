@@ -41,7 +41,7 @@ class ShareRestartTest {
         var settings = Map.of("listeners", "PLAINTEXT://" + address + ",CONTROLLER://127.0.0.1:" + FreePort.next(),
                 // Kafka needs no three brokers without a persister, and neither does this node.
                 "group.share.persister.class.name", "", "share.coordinator.state.topic.replication.factor", "3",
-                "share.coordinator.state.topic.num.partitions", "1",
+                "share.coordinator.state.topic.num.partitions", "1", "moldau.share.kafka.defaults", "true",
                 "share.coordinator.state.topic.prune.interval.ms", "100",
                 "share.coordinator.cold.partition.snapshot.interval.ms", "100");
         Map<String, Object> cluster = Map.of("bootstrap.servers", address);

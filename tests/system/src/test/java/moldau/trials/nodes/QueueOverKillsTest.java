@@ -93,7 +93,7 @@ class QueueOverKillsTest {
         cluster.create("jobs", 3);
         admin.createTopics(List.of(new NewTopic("dlq.jobs", 2, (short) 3)
                 .configs(Map.of("errors.deadletterqueue.group.enable", "true")))).all().get();
-        var changes = Stream.of("share.auto.offset.reset=earliest", "errors.deadletterqueue.topic.name=dlq.jobs",
+        var changes = Stream.of("moldau.share.retry.backoff.ms=0", "errors.deadletterqueue.topic.name=dlq.jobs",
                         "errors.deadletterqueue.copy.record.enable=true")
                 .map(text -> text.split("="))
                 .map(pair -> new AlterConfigOp(new ConfigEntry(pair[0], pair[1]), AlterConfigOp.OpType.SET)).toList();
