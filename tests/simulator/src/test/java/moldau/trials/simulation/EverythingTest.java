@@ -16,13 +16,14 @@ import org.junit.jupiter.api.Test;
 
 /// A few seeds of the shape `everything`. More run with `./moldau simulate swarm --shape everything`.
 class EverythingTest {
-    /// One broker; two brokers that keep one replica; four brokers that keep three.
-    private static final List<Long> SEEDS = List.of(0x0L, 0x4L, 0x3L);
+    /// One broker; two brokers that keep one replica; a queue without settings; four brokers that keep three.
+    private static final List<Long> SEEDS = List.of(0x0L, 0x4L, 0x2L, 0x3L);
     /// A run that holds proves nothing about a feature that it did not use.
     private static final List<String> EXERCISED = List.of(
             "an object was uploaded", "an object was read", "an object was deleted",
             "a call to the object store failed", "records were deleted", "the start of a log rose",
             "a job was done", "a delayed job was done", "a job came from remote storage", "a dead letter was read",
+            "a dead letter was read from the broker's topic",
             "a client was throttled", "a transaction with offsets was committed",
             "a transaction with offsets was aborted", "fault " + FaultKind.CUT_POWER.code(),
             "fault " + FaultKind.FILL_DISK.code(), "fault " + FaultKind.REPLICATE.code(),
