@@ -14,7 +14,7 @@ public final class GroupConfigs {
     ///
     /// @param overrides what the group sets itself
     public static Settings effective(ConfigLayers layers, Map<String, String> overrides) {
-        Map<String, String> texts = new HashMap<>();
+        Map<String, String> texts = new HashMap<>(ShareGroupConfigs.chosenDefaults(layers));
         for (Setting<?> setting : GroupSettings.TABLE.all()) {
             String synonym = GroupBounds.synonym(setting.key());
             if (!synonym.isEmpty()) {
@@ -29,14 +29,6 @@ public final class GroupConfigs {
             texts.put(assignor, layers.effective()
                     .get(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS).getFirst());
         }
-        texts.putIfAbsent(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE.key(),
-                Boolean.toString(copiesByDefault(layers, texts)));
         return Settings.parse(GroupSettings.TABLE, texts).orThrow();
-    }
-
-    /// With ACLs, a copy could show a job to somebody who may read only the dead letters, so it must be asked for.
-    static boolean copiesByDefault(ConfigLayers layers, Map<String, String> overrides) {
-        return overrides.containsKey(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.key())
-                && layers.effective().get(AccessSettings.AUTHORIZER_CLASS_NAME).isBlank();
     }
 }

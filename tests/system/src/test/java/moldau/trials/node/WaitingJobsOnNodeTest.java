@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,7 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("long")
 class WaitingJobsOnNodeTest {
-    private static final String NEXT_CENTURY = "2100-01-01T00:00:00Z";
+    private static final long LONG_AGO_MS = 1_000_000_000_000L;
+    private static final String NEXT_YEAR = Instant.now().plus(Duration.ofDays(365)).toString();
 
     @TempDir
     static Path home;
@@ -184,7 +186,8 @@ class WaitingJobsOnNodeTest {
         try (var worker = worker("overdue")) {
             for (int job = 199; job >= 0; ) {
                 for (var each : worker.poll(Duration.ofSeconds(10))) {
-                    assertEquals(List.of((long) job, sentMs + job, "key " + job, "" + job, "" + (200 - job)),
+                    assertEquals(List.of((long) job, sentMs + job, "key " + job, "" + job,
+                                    "" + (LONG_AGO_MS + 200 - job)),
                             List.of(each.offset(), each.timestamp(), each.key(), each.value(),
                                     new String(each.headers().lastHeader("at").value(), StandardCharsets.UTF_8)));
                     job--;
@@ -212,7 +215,7 @@ class WaitingJobsOnNodeTest {
 
     @Test
     void theCopyOfAnAbortedJobIsDroppedWhenTheGroupAsksForCommittedOnes() throws Exception {
-        create("aborted", 1, "moldau.share.not.before.header=at");
+        create("aborted", 1, "moldau.share.not.before.header=at", "share.isolation.level=read_uncommitted");
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", node.bootstrap(), "transactional.id", "aborted"),
                 new StringSerializer(), new StringSerializer()); var worker = worker("aborted")) {
@@ -243,12 +246,12 @@ class WaitingJobsOnNodeTest {
     }
 
     private static ProducerRecord<String, String> waiting(ProducerRecord<String, String> job) {
-        job.headers().add("at", NEXT_CENTURY.getBytes(StandardCharsets.UTF_8));
+        job.headers().add("at", NEXT_YEAR.getBytes(StandardCharsets.UTF_8));
         return job;
     }
 
-    private static ProducerRecord<String, String> due(ProducerRecord<String, String> job, long timeMs) {
-        job.headers().add("at", Long.toString(timeMs).getBytes(StandardCharsets.UTF_8));
+    private static ProducerRecord<String, String> due(ProducerRecord<String, String> job, long afterMs) {
+        job.headers().add("at", Long.toString(LONG_AGO_MS + afterMs).getBytes(StandardCharsets.UTF_8));
         return job;
     }
 
