@@ -85,6 +85,11 @@ public interface Disk {
 
     long totalBytes();
 
+    /// Bytes that files take, as `df` counts them: without the room that is reserved for others.
+    default long usedBytes() {
+        return totalBytes() - usableBytes();
+    }
+
     /// The same text for all directories that share their free space, also in other processes and containers. It is
     /// empty if that is not known.
     default String fileSystem() {

@@ -97,6 +97,11 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return heapBytes / 32;
     }
 
+    /// The offsets of stopped groups that are kept beyond a week. Each costs about half a kilobyte, with its group.
+    public long prolongedOffsetsMax() {
+        return heapBytes / 32 / 512;
+    }
+
     /// What the console, the schema registry and the REST proxy hold for their callers.
     public long serviceBytes() {
         return heapBytes / 4;

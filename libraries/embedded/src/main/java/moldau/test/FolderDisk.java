@@ -106,6 +106,11 @@ final class FolderDisk implements Disk {
     }
 
     @Override
+    public long usedBytes() {
+        return real.usedBytes();
+    }
+
+    @Override
     public long totalBytes() {
         return real.totalBytes();
     }

@@ -103,6 +103,11 @@ final class DirectoryLease implements Disk {
     }
 
     @Override
+    public long usedBytes() {
+        return disk.usedBytes();
+    }
+
+    @Override
     public long totalBytes() {
         return disk.totalBytes();
     }

@@ -472,6 +472,12 @@ public final class Log {
         return new Retention(this, deletable).apply(nowMs);
     }
 
+    /// The offset before which [#removeSomeOld] finds records that have outlasted their retention twice, or that go for
+    /// another reason than their age.
+    public long overdueEnd(long nowMs) {
+        return new Retention(this, end -> end).overdueEnd(nowMs);
+    }
+
     /// Whether [#removeSomeOld] may close the active segment now.
     public boolean isRolledByRetention(long nowMs) {
         return new Retention(this, end -> end).rolls(nowMs);

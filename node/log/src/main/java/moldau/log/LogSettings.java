@@ -25,6 +25,7 @@ package moldau.log;
 /// @param tiering whether closed segments go to a remote tier, and how long they stay here
 /// @param producerExpirationMs the broker's `producer.id.expiration.ms`
 /// @param isOrWasMirrored the log may have transactions that no coordinator of this cluster can end
+/// @param retentionAge from when `retentionMs` counts
 public record LogSettings(
         int segmentBytes,
         long segmentMs,
@@ -47,13 +48,14 @@ public record LogSettings(
         boolean preallocates,
         Tiering tiering,
         long producerExpirationMs,
-        boolean isOrWasMirrored) {
+        boolean isOrWasMirrored,
+        RetentionAge retentionAge) {
     private static final long DAY_MS = 24 * 3_600_000L;
 
     public static final LogSettings DEFAULT = new LogSettings(
         1 << 30, 7 * DAY_MS, 0, 10 << 20, 4096, 1_048_588, 7 * DAY_MS, -1, 60_000,
         true, false, false, Long.MAX_VALUE, 3_600_000, Long.MAX_VALUE, Long.MAX_VALUE,
-        Durability.REPLICATED, Compaction.DEFAULT, false, Tiering.OFF, DAY_MS, false);
+        Durability.REPLICATED, Compaction.DEFAULT, false, Tiering.OFF, DAY_MS, false, RetentionAge.BY_TIMESTAMPS);
 
     public LogSettings {
         assert segmentBytes > 0 : segmentBytes;
@@ -86,6 +88,22 @@ public record LogSettings(
     /// instead.
     boolean compactsLocally() {
         return compacts && !tiering.isOn();
+    }
+
+    /// Whether `retentionMs` has passed for what is from `wallMs`.
+    public boolean hasExpired(long wallMs, long nowMs) {
+        return retentionMs >= 0 && nowMs - Math.max(wallMs, retentionAge.fromWallMs()) > retentionMs;
+    }
+
+    /// Whether a segment also has to be expired by the time of its last write. Compaction writes old records again, so
+    /// that time says nothing in a compacted log.
+    public boolean countsFromArrival() {
+        return retentionAge.isDefault() && !compacts;
+    }
+
+    /// What had already expired at the time that this returns waits for no reader any longer.
+    public long overdueAsOfMs(long nowMs) {
+        return nowMs - retentionMs;
     }
 
     /// Age at which a segment is closed. What is to be compacted within some time must not be in the active
@@ -189,6 +207,12 @@ public record LogSettings(
         return draft.done();
     }
 
+    public LogSettings withRetentionAge(RetentionAge retentionAge) {
+        var draft = new Draft();
+        draft.retentionAge = retentionAge;
+        return draft.done();
+    }
+
     /// A copy that is being changed, so that no `with` method has to name the components that it leaves alone.
     private final class Draft {
         int segmentBytes = segmentBytes();
@@ -213,12 +237,13 @@ public record LogSettings(
         Tiering tiering = tiering();
         long producerExpirationMs = producerExpirationMs();
         boolean isOrWasMirrored = isOrWasMirrored();
+        RetentionAge retentionAge = retentionAge();
 
         LogSettings done() {
             return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax, indexIntervalBytes,
                 maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes, compacts, appendTime,
                 timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs, durability, compaction,
-                preallocates, tiering, producerExpirationMs, isOrWasMirrored);
+                preallocates, tiering, producerExpirationMs, isOrWasMirrored, retentionAge);
         }
     }
 }

@@ -66,9 +66,23 @@ public final class Retention {
             || (settings.tiering().movesOut() ? isActiveDue(nowMs) : removable(nowMs) == segments.count());
     }
 
+    /// As [Log#overdueEnd].
+    long overdueEnd(long nowMs) {
+        int count = removable(settings.overdueAsOfMs(nowMs));
+        return count == 0 ? 0 : segments.endOf(count - 1, log.endOffset());
+    }
+
     /// Whether the age of segment `i` is at hand. If not, this slice ends before it.
     private boolean knowsAge(int i) {
-        if (i == segments.count() - 1 || segments.get(i).knowsNewestMs()) return true;
+        return knows(i, segments.get(i).knowsNewestMs());
+    }
+
+    private boolean knowsArrival(int i) {
+        return knows(i, segments.get(i).knowsModifiedMs());
+    }
+
+    private boolean knows(int i, boolean isInMemory) {
+        if (isInMemory || i == segments.count() - 1) return true;
         read = new TimestampSurvey(log, i);
         return false;
     }
@@ -187,7 +201,10 @@ public final class Retention {
     private boolean isTooOld(int i, long nowMs) {
         Segment segment = segments.get(i);
         if (!knowsAge(i)) return false;
-        if (nowMs - segment.newestMs(bench) > settings.retentionMs()) return true;
+        if (settings.hasExpired(segment.newestMs(bench), nowMs)) {
+            if (!settings.countsFromArrival() || segment.isLost() || segment.size(bench) == 0) return true;
+            return knowsArrival(i) && settings.hasExpired(segment.modifiedMs(bench), nowMs);
+        }
         boolean hasNext = i + 1 < Math.min(segments.count(), Segments.RETIRED_PER_TURN);
         return hasNext && segment.size(bench) == 0 && !segment.isLost() && isTooOld(i + 1, nowMs);
     }

@@ -216,8 +216,17 @@ final class Segment {
     long newestMs(Workbench bench) {
         if (isLost() && seal.maxTimestampMs() >= 0) return seal.maxTimestampMs();
         long timestamp = maxTimestamp(bench);
-        if (timestamp < 0 && modifiedMs == UNKNOWN_TIME) modifiedMs = bench.reading(log).modifiedWallMs();
-        return timestamp >= 0 ? timestamp : modifiedMs;
+        return timestamp >= 0 ? timestamp : modifiedMs(bench);
+    }
+
+    boolean knowsModifiedMs() {
+        return modifiedMs != UNKNOWN_TIME;
+    }
+
+    /// When its last batch has arrived at this replica.
+    long modifiedMs(Workbench bench) {
+        if (modifiedMs == UNKNOWN_TIME) modifiedMs = bench.reading(log).modifiedWallMs();
+        return modifiedMs;
     }
 
     /// The time since its newest record. A timestamp in the future says nothing about that, so the time of the last

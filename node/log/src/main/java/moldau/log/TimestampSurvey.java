@@ -24,6 +24,7 @@ final class TimestampSurvey extends LogRead {
             Segment segment = view.open(i);
             segment.newestMs(bench);
             segment.firstTimestamp(bench);
+            if (!segment.isLost()) segment.modifiedMs(bench);
             bytes += segment.bytesFromMaxTimestamp();
             surveyed.add(segment);
         }

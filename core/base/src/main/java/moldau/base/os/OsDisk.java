@@ -254,6 +254,11 @@ final class OsDisk implements Disk {
     }
 
     @Override
+    public long usedBytes() {
+        return totalBytes() - space(java.io.File::getFreeSpace, "get the free space of");
+    }
+
+    @Override
     public String fileSystem() {
         return FileSystemNames.of(root);
     }

@@ -27,9 +27,11 @@ public final class TierExpiry {
             // What lies in a gap may still be on the disk, and is not judged here.
             if (each.from() > kept) break;
             RemoteSegment segment = each.segment();
-            long ageMs = nowMs - (segment.newestMs() >= 0 ? segment.newestMs() : segment.begunMs());
+            // The time of the copy stands in for that of the arrival.
+            long wallMs = segment.newestMs() < 0 || settings.countsFromArrival()
+                    ? Math.max(segment.newestMs(), segment.begunMs()) : segment.newestMs();
             bytes -= each.bytes();
-            boolean goes = settings.retentionMs() >= 0 && ageMs > settings.retentionMs()
+            boolean goes = settings.hasExpired(wallMs, nowMs)
                     || settings.retentionBytes() >= 0 && bytes >= settings.retentionBytes();
             if (!goes) break;
             kept = each.to();

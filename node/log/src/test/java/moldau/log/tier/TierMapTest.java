@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import moldau.log.ClosedSegment;
 import moldau.log.LogSettings;
+import moldau.log.RetentionAge;
 import moldau.wire.Uuid;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
@@ -122,6 +123,22 @@ final class TierMapTest {
         assertEquals(200, TierExpiry.start(map, 0, LogSettings.DEFAULT.withRetention(750, -1), 100, 1000));
         assertEquals(0, TierExpiry.start(map, 0, LogSettings.DEFAULT.withRetention(1, 1).withCleanup(false, true), 0,
                 999));
+    }
+
+    @Test
+    void aRetentionThatNobodyHasSetCountsFromTheCopy() {
+        var outline = new ClosedSegment.Outline(0, 100, 1_000, 100, history(0, 0), false);
+        var segment = RemoteSegment.begin(ID, new Uuid(9, 1), outline, SegmentNotes.NONE, 1, 5_000);
+        catalog.apply(segment.started());
+        catalog.apply(segment.becomes(State.COPIED, 1, 5_000));
+        TierMap map = map(history(0, 0));
+        LogSettings set = LogSettings.DEFAULT.withRetention(1_000, -1);
+        LogSettings unset = set.withRetentionAge(new RetentionAge(true, Long.MIN_VALUE));
+
+        assertEquals(100, TierExpiry.start(map, 0, set, 0, 6_000));
+        assertEquals(0, TierExpiry.start(map, 0, unset, 0, 6_000));
+        assertEquals(100, TierExpiry.start(map, 0, unset, 0, 6_001));
+        assertEquals(0, TierExpiry.start(map, 0, set.withRetentionAge(new RetentionAge(false, 5_000)), 0, 6_000));
     }
 
     /// The bytes are those that a broker of Apache Kafka 4.4.0 wrote.
