@@ -167,6 +167,10 @@ sections:
         since: 0.4.0
         purpose: A restore is filling the topic.
         apache: It accepts writes to the topic.
+      - names: [moldau.retention.from.ms]
+        since: 2.0.0
+        purpose: A restore has brought old records, and retention counts from this time.
+        apache: It deletes the records by their timestamps.
       - names:
           - moldau.balance.pinned
           - moldau.balance.throttle
@@ -385,6 +389,10 @@ sections:
         since: 0.6.0
         purpose: A mirror has committed this offset.
         apache: It takes the offset for an ordinary one.
+      - names: [OffsetCommit value partitionsKnown 10001]
+        since: 2.0.0
+        purpose: How many partitions of the topic the group has taken into account. It reads any later one from its start.
+        apache: It ignores the field, and gives the group no offset in a new partition.
       - names: [TransactionLog value lastProducerEpoch 10000]
         since: 0.8.0
         purpose: The epoch of a producer that may have missed its new one, and may ask for it again.
@@ -519,6 +527,14 @@ sections:
         since: 0.4.0
         purpose: The topics that can be undeleted.
         apache: It reports none.
+      - names: [ListOffsets request topicIds 10000]
+        since: 2.0.0
+        purpose: A coordinator asks about these topics, and about no earlier ones of their names. It needs only `ClusterAction`.
+        apache: It goes by the names, and requires `Describe` on the topics.
+      - names: [DescribeCluster request unreadOfTopics 10006, DescribeCluster response unread 10007]
+        since: 2.0.0
+        purpose: A leader asks the coordinators which expired records a running group or a queue has not read.
+        apache: Retention does not wait for the groups that it coordinates.
       - names:
           - DescribeCluster request clientQuery 10001
           - DescribeCluster request activityOfGroup 10002
@@ -712,6 +728,11 @@ sections:
           DescribeConfigs names a topic's state in this entry, which is never stored. The controller ignores the state
           in a request that has it.
         apache: It reports no such setting, and refuses a request that sets it.
+      - names: [The entry `moldau.retention.is.default`]
+        code: [moldau.retention.is.default]
+        since: 2.0.0
+        purpose: DescribeConfigs tells a request that names it whether nobody has set a topic's retention. It is never stored.
+        apache: It reports no such setting.
       - names: [Producer ids from 2^40 on]
         since: 0.5.0
         purpose: A cluster with mirrors gives out other ids than its sources.

@@ -42,6 +42,10 @@ final class TestDefaults {
         // A short leap of the clock must not have to wait for the next of these checks.
         put(CHECK_INTERVAL_MS, GroupCoordinatorSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS,
                 TransactionSettings.TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS);
+        // A test that moves the clock expects the outcome at once, so these are Kafka's, and wait for nobody.
+        put(BrokerLogSettings.LOG_RETENTION_HOURS.preset(), BrokerLogSettings.LOG_RETENTION_HOURS);
+        put(GroupCoordinatorSettings.OFFSETS_RETENTION_MINUTES.preset(),
+                GroupCoordinatorSettings.OFFSETS_RETENTION_MINUTES);
         put(2 << 20, BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE);
         put(0, BrokerSettings.MOLDAU_SCRUB_BYTES_PER_SECOND);
         // A test's records need not survive a power failure, so its writes to a folder should not wait for the disk.

@@ -150,7 +150,7 @@ class OwnClientsTest {
             read(consumer, 3);
             replaceTopic();
             assertThrows(UnknownTopicIdException.class, consumer::commitSync);
-            assertNull(consumer.committed(Set.of(JOBS)).get(JOBS));
+            assertEquals(0, consumer.committed(Set.of(JOBS)).get(JOBS).offset());
             assertEquals("new0", read(consumer, 1).getFirst().value());
             consumer.commitSync(Map.of(JOBS, new OffsetAndMetadata(1)));
             assertEquals(1, consumer.committed(Set.of(JOBS)).get(JOBS).offset());

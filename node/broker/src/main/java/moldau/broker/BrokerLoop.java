@@ -45,6 +45,7 @@ import moldau.broker.controller.RefusedTopics;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.GroupCoordinators;
+import moldau.broker.coordinator.LeaderBounds;
 import moldau.broker.coordinator.MissedMarkers;
 import moldau.broker.coordinator.ProducerIds;
 import moldau.broker.coordinator.ShareCoordinators;
@@ -71,7 +72,6 @@ import moldau.broker.replica.RefillRoom;
 import moldau.broker.replica.RepairReport;
 import moldau.broker.replica.SlowNodes;
 import moldau.broker.share.DeadLetterSender;
-import moldau.broker.share.LogEnds;
 import moldau.broker.share.QueueLags;
 import moldau.broker.share.QueueRetention;
 import moldau.broker.share.QueueRoom;
@@ -92,6 +92,7 @@ import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.CleanerSlots;
 import moldau.broker.upkeep.Compactors;
 import moldau.broker.upkeep.LogUpkeep;
+import moldau.broker.upkeep.ReaderHolds;
 import moldau.broker.upkeep.Scrubber;
 import moldau.broker.upkeep.Scrubbers;
 import moldau.broker.upkeep.SteadyFlushes;
@@ -234,7 +235,8 @@ final class BrokerLoop {
         Needs needs = common.needs();
         var brokers = sharedBrokers(common, "txn");
         var shareConfigs = new ShareGroupConfigs(configs, shard::image);
-        var groups = new GroupCoordinators(shard, GroupCoordinatorSettings.limits(settings),
+        long offsetRoom = world.memory().prolongedOffsetsMax() / common.shards().count();
+        var groups = new GroupCoordinators(shard, configs, offsetRoom, GroupCoordinatorSettings.limits(settings),
                 new ConsumerGroupConfigs(configs, shard::image), shareConfigs,
                 new StreamsGroupConfigs(configs, shard::image), new DisconnectConfigs(settings, shard::image),
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
@@ -252,11 +254,18 @@ final class BrokerLoop {
                 needs.isInTouch());
         components.add(groups);
         components.add(transactions);
+        // These questions have connections of their own, so that they do not queue behind a write that waits.
+        Brokers ofOffsets = sharedBrokers(common, "offsets");
+        var leaders = new LeaderBounds(shard, common.shards(), ofOffsets);
+        var holds = new ReaderHolds(
+                shard, ofOffsets, Local.unreadSurvey(common.shards(), common.locals()), world::disk);
+        shard.readerHolds(holds);
+        components.add(holds);
         return new Local(configs, groups, producerIds, transactions, participation, moves,
-                shares(common, configs, shareConfigs));
+                shares(common, configs, shareConfigs, leaders), leaders);
     }
 
-    private ShareLoop shares(Common common, Configs configs, ShareGroupConfigs shareConfigs) {
+    private ShareLoop shares(Common common, Configs configs, ShareGroupConfigs shareConfigs, LeaderBounds leaders) {
         Needs needs = common.needs();
         var coordinators = new ShareCoordinators(shard, node.settings(), configs, common.queueRoom().memory(),
                 (partition, why) -> LOG.error("Cannot load the share groups' progress in {}", partition, why));
@@ -275,8 +284,7 @@ final class BrokerLoop {
         shard.holds(retention);
         var lags = new QueueLags(shard, shareConfigs, states, common.queueRoom());
         List.of(coordinators, partitions, states, deadLetters, retention, lags).forEach(components::add);
-        return new ShareLoop(partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), lags,
-                common.shareSessions());
+        return new ShareLoop(partitions, coordinators, states, leaders, lags, common.shareSessions());
     }
 
     private Brokers sharedBrokers(Common common, String purpose) {

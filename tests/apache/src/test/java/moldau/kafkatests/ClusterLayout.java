@@ -42,6 +42,7 @@ public record ClusterLayout(
         settings.put("default.replication.factor", "1");
         settings.put("min.insync.replicas", "1");
         settings.put("moldau.topic.undelete.hours", "0");
+        settings.put("moldau.group.initial.offsets.enable", "false");
         if (node.isBroker) settings.put("moldau.metrics.listeners", node.metricsListener());
         if (sasl) settings.putAll(guarded());
         properties.forEach((key, value) -> settings.put(key, String.valueOf(value)));

@@ -32,6 +32,11 @@ public final class CarriedSettings {
         return weakened;
     }
 
+    /// Whether an original has Apache Kafka's built-in value, and its copy the one that we have in its place.
+    public static boolean isSaferDefault(String key, String original, String copy) {
+        return key.endsWith("delete.retention.ms") && original.equals("86400000") && copy.equals("604800000");
+    }
+
     public static boolean isFsync(String durability) {
         return durability.strip().equalsIgnoreCase("fsync");
     }

@@ -17,6 +17,8 @@ import moldau.wire.mirror.TopicMirror;
 public final class TopicState {
     /// The setting that a topic has while `moldau restore` fills it.
     public static final String RESTORE_FROM = "moldau.restore.from";
+    /// The setting with which a restore keeps old records. A tool that took it for a user's would delete it, and them.
+    public static final String RETENTION_FROM = "moldau.retention.from.ms";
     /// The entry that names the state in a list of all settings. It is never stored.
     public static final String LISTED = "moldau.managed.settings";
     /// Sources and types of a setting, as DescribeConfigs numbers them.
@@ -28,7 +30,8 @@ public final class TopicState {
 
     /// Whether all of this setting is state. A [ThrottleList] is shared with users.
     public static boolean has(String key) {
-        return TopicMirror.isMirrorSetting(key) || key.equals(TopicMirror.MOVED_TO) || key.equals(RESTORE_FROM);
+        return TopicMirror.isMirrorSetting(key) || key.equals(TopicMirror.MOVED_TO) || key.equals(RESTORE_FROM)
+                || key.equals(RETENTION_FROM);
     }
 
     /// Returns the list of all settings of a topic as users see it. A list that has this form already stays as it is.

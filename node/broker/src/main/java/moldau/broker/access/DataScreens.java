@@ -98,6 +98,8 @@ final class DataScreens {
     }
 
     static Screened listOffsets(Access access, ListOffsetsRequest question) {
+        // Only coordinators name the topics' ids. A broker could learn the offsets by fetching as a follower too.
+        if (!question.topicIds().isEmpty() && access.sees(AclOperation.CLUSTER_ACTION)) return Screened.all(question);
         var refused = new ArrayList<ListOffsetsResponse.Topic>(0);
         var rest = Access.sift(question.topics(), topic -> access.mayTopic(AclOperation.DESCRIBE, topic.name()),
                 topic -> new ListOffsetsResponse.Topic(topic.name(), topic.partitions().stream()

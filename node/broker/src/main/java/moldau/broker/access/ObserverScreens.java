@@ -28,13 +28,17 @@ final class ObserverScreens {
 
     static boolean isAsked(DescribeClusterRequest question) {
         return question.clientQuery() != null || question.activityOfGroup() != null
-                || question.lagsAfterGroup() != null;
+                || isOfNode(question);
+    }
+
+    /// These answers include topics and groups that a user may not describe.
+    private static boolean isOfNode(DescribeClusterRequest question) {
+        return question.lagsAfterGroup() != null || !question.unreadOfTopics().isEmpty();
     }
 
     static short denial(Access access, DescribeClusterRequest question) {
         ClientQuery clients = question.clientQuery();
-        // The sums of lag include topics that a user may not describe, so they are only for other nodes.
-        if (question.lagsAfterGroup() != null && !access.may(AclOperation.CLUSTER_ACTION)
+        if (isOfNode(question) && !access.may(AclOperation.CLUSTER_ACTION)
                 || clients != null && clients.groups().isEmpty() && !access.may(AclOperation.DESCRIBE)) {
             return Errors.CLUSTER_AUTHORIZATION_FAILED;
         }

@@ -1,5 +1,6 @@
 package moldau.broker.api;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.broker.connection.Request;
@@ -7,7 +8,9 @@ import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.mirror.MirrorCommits;
 import moldau.broker.partition.Partition;
+import moldau.state.Refusal;
 import moldau.state.group.GroupErrors;
+import moldau.state.group.offsets.LogStarts;
 import moldau.wire.Errors;
 import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetCommitResponse;
@@ -123,19 +126,35 @@ final class GroupOffsets {
         for (OffsetFetchRequest.Group group : body.groups()) {
             var slot = gather.slot();
             OffsetFetchRequest one = body.withGroups(List.of(group));
-            routing.<OffsetFetchResponse>ask(request, group.groupId(),
-                    (coordinator, caller, _) -> coordinator.fetchOffsets(caller, one),
-                    answer -> slot.put(answer.groups().getFirst()),
+            fetch(request, group.groupId(), one, answer -> slot.put(answer.groups().getFirst()),
                     why -> slot.put(GroupErrors.fetchOffsets(group, GroupErrors.code(why))));
         }
         gather.allAsked();
     }
 
     private void fetchOne(Request request, Responder responder, OffsetFetchRequest body) {
-        routing.<OffsetFetchResponse>ask(request, body.groupId(),
-                (coordinator, caller, _) -> coordinator.fetchOffsets(caller, body),
-                answer -> responder.send(answer::write),
+        fetch(request, body.groupId(), body, answer -> responder.send(answer::write),
                 why -> responder.send(GroupErrors.fetchOffsets(
                         body, request.version(), GroupErrors.code(why))::write));
+    }
+
+    /// @param body for that group alone
+    private void fetch(Request request, String group, OffsetFetchRequest body, Consumer<OffsetFetchResponse> answer,
+            Consumer<Refusal> refused) {
+        var starts = new ArrayList<LogStarts.Answer>(0);
+        GroupRouting.Before inquire = (shard, partition, next) -> {
+            Local local = locals[shard.loop().index()];
+            List<LogStarts.Question> questions = local.groups().questionsBefore(partition, body);
+            if (questions.isEmpty()) {
+                next.run();
+                return;
+            }
+            new LogStartInquiry(shard, local.leaders(), request, group, found -> {
+                starts.addAll(found);
+                next.run();
+            }).begin(questions);
+        };
+        routing.ask(request, group, inquire,
+                (coordinator, caller, _) -> coordinator.fetchOffsets(caller, body, starts), answer, refused);
     }
 }

@@ -2,6 +2,7 @@ package moldau.broker.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.connection.Request;
@@ -47,7 +48,13 @@ public final class ListOffsets implements Handler {
     /// Before this version an answer has no room for the leader's epoch.
     private static final int EPOCHS = 4;
 
-    private record Asked(ListOffsetsRequest.Partition row, int version, byte isolation, int replica) {
+    /// @param topicIds empty if any topic of the name is meant
+    private record Asked(
+            ListOffsetsRequest.Partition row, int version, byte isolation, int replica, Set<Uuid> topicIds) {
+        boolean means(Partition partition) {
+            return topicIds.isEmpty() || topicIds.contains(partition.topicId());
+        }
+
         boolean consumer() {
             return replica == CONSUMER;
         }
@@ -67,9 +74,10 @@ public final class ListOffsets implements Handler {
             observer.listedOffsets(request, topics);
             responder.send(new ListOffsetsResponse(0, topics)::write);
         });
+        Set<Uuid> topicIds = Set.copyOf(body.topicIds());
         for (ListOffsetsRequest.Topic topic : body.topics()) {
             for (ListOffsetsRequest.Partition row : topic.partitions()) {
-                var asked = new Asked(row, request.version(), body.isolationLevel(), body.replicaId());
+                var asked = new Asked(row, request.version(), body.isolationLevel(), body.replicaId(), topicIds);
                 Shard shard = shards.of(Uuid.ZERO, topic.name(), row.partitionIndex(), request.loop());
                 var slot = gather.slot();
                 shard.run(request.task(() -> find(shard, topic.name(), asked, slot)), () -> slot.put(
@@ -91,6 +99,7 @@ public final class ListOffsets implements Handler {
         Partition partition = shard.partition(topic, row.partitionIndex());
         short wrong = LeaderCheck.check(shard, partition, topic, row.partitionIndex(),
                 row.currentLeaderEpoch(), asked.replica() == ANY_REPLICA);
+        if (wrong == Errors.NONE && !asked.means(partition)) wrong = Errors.UNKNOWN_TOPIC_OR_PARTITION;
         if (wrong == Errors.NONE && asked.isolation() == READ_COMMITTED && !shard.loadProducers(partition)) {
             wrong = Errors.KAFKA_STORAGE_ERROR;
         }

@@ -21,6 +21,11 @@ record ObserverQueries(int nodeId, Shards shards, List<Local> locals, BrokerObse
                 .withLagPage(body.lagsAfterGroup() == null ? null : observer.lags().page(body.lagsAfterGroup()))
                 .withClientPage(body.clientQuery() == null ? null
                         : observer.clients().page(body.clientQuery(), image, nodeId));
+        if (!body.unreadOfTopics().isEmpty()) {
+            Local.unreadSurvey(shards, locals).ask(body.unreadOfTopics(),
+                    unread -> request.back(() -> responder.send(response.withUnread(unread)::write)));
+            return;
+        }
         String group = body.activityOfGroup();
         if (group == null) {
             responder.send(response::write);

@@ -12,6 +12,7 @@ import moldau.base.fault.Malformed;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.GroupCoordinators;
+import moldau.broker.coordinator.LeaderBounds;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.share.QueueLags;
@@ -148,9 +149,14 @@ final class ShareGroupOffsets {
             Consumer<DescribeShareGroupOffsetsResponse.Partition> answer) {
         ShareLoop loop = loops[request.loop().index()];
         loop.states().ask(new ShareStateRequest.Summarize(key, withState), request, summary -> {
-            if (summary.progress().start() < 0) answer.accept(row(key, summary, ShareProgress.UNKNOWN));
-            else loop.ends().ask(key.topicId(), key.partition(),
-                    end -> answer.accept(row(key, summary, end).withState(withState ? state(summary) : null)));
+            if (summary.progress().start() < 0) {
+                answer.accept(row(key, summary, ShareProgress.UNKNOWN));
+                return;
+            }
+            var partition = new LeaderBounds.Key(key.topicId(), key.partition());
+            loop.leaders().ask(List.of(partition), LeaderBounds.Bound.END, ends -> answer.accept(
+                    row(key, summary, ends.getOrDefault(partition, (long) ShareProgress.UNKNOWN))
+                            .withState(withState ? state(summary) : null)));
         });
     }
 

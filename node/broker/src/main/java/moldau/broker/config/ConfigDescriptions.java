@@ -12,6 +12,7 @@ import moldau.base.settings.UpdateMode;
 import moldau.broker.config.ConfigEntry.Synonym;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.HashOrder;
+import moldau.wire.inventory.DefaultRetention;
 import moldau.wire.inventory.SafeReplication;
 
 /// The answers of DescribeConfigs. `wanted` names the keys asked for; empty means all, but for our
@@ -72,18 +73,25 @@ public final class ConfigDescriptions {
                     setting == TopicSettings.MIN_INSYNC_REPLICAS && SafeReplication.FITTED_MINIMUM.equals(own);
             entries.add(isFitted ? entry.asDefault(entry.value()) : entry);
         }
+        if (wanted.contains(DefaultRetention.KEY)) {
+            boolean isDefault = TopicConfigs.hasDefaultRetention(layers, overrides);
+            entries.add(entry(Setting.ofBoolean(DefaultRetention.KEY, true), "" + isDefault, true, List.of()));
+        }
         return entries;
     }
 
-    /// As [#topic], for one of the [InternalTopics], whose durability follows no setting.
+    /// As [#topic], for one of the [InternalTopics], whose durability follows no setting, and whose tombstones have
+    /// a default of their own.
     public static List<ConfigEntry> internalTopic(
             ConfigLayers layers, Map<String, String> overrides, Collection<String> wanted) {
         Setting<String> durability = TopicSettings.MOLDAU_DURABILITY;
         var synonym = new Synonym(durability.key(), InternalTopics.DURABILITY,
                 overrides.containsKey(durability.key()) ? ConfigSource.TOPIC : ConfigSource.DEFAULT);
         ConfigEntry fixed = entry(durability, InternalTopics.DURABILITY, false, List.of(synonym));
-        return topic(layers, overrides, wanted).stream()
-                .map(each -> each.key().equals(durability.key()) ? fixed : each).toList();
+        boolean isBrief = TopicConfigs.hasDefaultDeleteRetention(layers, overrides);
+        return topic(layers, overrides, wanted).stream().map(each -> each.key().equals(durability.key()) ? fixed
+                : isBrief && each.key().equals(TopicSettings.DELETE_RETENTION_MS.key())
+                ? each.asDefault(InternalTopics.DELETE_RETENTION_MS) : each).toList();
     }
 
     /// @param overrides what the group sets itself; empty for a group nobody has seen

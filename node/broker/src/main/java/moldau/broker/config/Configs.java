@@ -92,6 +92,9 @@ public final class Configs implements TopicTuning.Source {
         if ("-1".equals(own.get(TopicSettings.RETENTION_MS.key()))) {
             own.putIfAbsent(TopicSettings.RETENTION_BYTES.key(), "-1");
         }
+        if (TopicConfigs.hasDefaultDeleteRetention(layers, overrides)) {
+            own.put(TopicSettings.DELETE_RETENTION_MS.key(), InternalTopics.DELETE_RETENTION_MS);
+        }
         return tuning(layers, own);
     }
 
@@ -100,6 +103,7 @@ public final class Configs implements TopicTuning.Source {
         boolean isOrWasMirrored = TopicMirror.of(overrides::get) != null
                 || TopicMirror.firstOwnEpoch(overrides.get(TopicMirror.PROMOTED_AT)) >= 0;
         LogSettings log = TopicConfigs.log(topic).withMirroring(isOrWasMirrored)
+                .withRetentionAge(TopicConfigs.retentionAge(layers, overrides, topic))
                 .withProducerExpirationMs(layers.effective().get(BrokerLogSettings.PRODUCER_ID_EXPIRATION_MS));
         // Without a tier no segment would ever be copied, and so none would expire.
         if (log.tiering().isOn() && TierStoreSettings.place(layers.effective()) == TierStoreSettings.Place.NOWHERE) {

@@ -179,7 +179,8 @@ public final class GroupCoordinatorSettings {
                     .note("How often expired offsets are looked for."));
     public static final Setting<Integer> OFFSETS_RETENTION_MINUTES =
             TABLE.add(ofInt("offsets.retention.minutes", 10_080).atLeast(1).high()
-                    .note("How long offsets outlive the last member or commit of their group."));
+                    .note("How long offsets outlive the last member or commit of their group. Unless it is set, they "
+                            + "stay for 90 days or their topic's retention if that is longer, while memory allows."));
     public static final Setting<Integer> OFFSETS_TOPIC_COMPRESSION_CODEC =
             TABLE.add(ofInt("offsets.topic.compression.codec", 0).high()
                     .note("Codec of the offsets topic, by number."));
@@ -192,6 +193,11 @@ public final class GroupCoordinatorSettings {
     public static final Setting<Integer> OFFSETS_TOPIC_SEGMENT_BYTES =
             TABLE.add(ofInt("offsets.topic.segment.bytes", 104_857_600).atLeast(1).high()
                     .note("Segment size of the offsets topic."));
+    public static final Setting<Boolean> MOLDAU_GROUP_INITIAL_OFFSETS_ENABLE =
+            TABLE.add(ofBoolean("moldau.group.initial.offsets.enable", true).internal()
+                    .note("Whether a group that reads a topic gets the log's start as its offset in a partition that "
+                            + "is new or empty, or has deleted the records at its offset. With `false`, "
+                            + "`auto.offset.reset` decides there, as in Apache Kafka."));
 
     private GroupCoordinatorSettings() {}
 
@@ -204,6 +210,8 @@ public final class GroupCoordinatorSettings {
                 settings.get(GROUP_MAX_SIZE),
                 settings.get(OFFSET_METADATA_MAX_BYTES),
                 settings.get(OFFSETS_RETENTION_MINUTES) * 60_000L,
-                settings.get(OFFSETS_RETENTION_CHECK_INTERVAL_MS));
+                settings.get(OFFSETS_RETENTION_CHECK_INTERVAL_MS),
+                !settings.isGiven(OFFSETS_RETENTION_MINUTES),
+                settings.get(MOLDAU_GROUP_INITIAL_OFFSETS_ENABLE));
     }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.settings.Settings;
+import moldau.log.RetentionAge;
 import moldau.log.LogSettings;
 import moldau.log.Tiering;
 import moldau.state.cluster.ConfigResource;
@@ -50,6 +51,26 @@ public final class TopicConfigs {
                         topic.get(TopicSettings.MIN_COMPACTION_LAG_MS),
                         topic.get(TopicSettings.MAX_COMPACTION_LAG_MS),
                         topic.get(TopicSettings.DELETE_RETENTION_MS)));
+    }
+
+    /// Nothing expires in a topic that a restore is filling.
+    ///
+    /// @param topic what [#effective] makes of the other two
+    static RetentionAge retentionAge(ConfigLayers layers, Map<String, String> overrides, Settings topic) {
+        long fromMs = overrides.containsKey(TopicSettings.MOLDAU_RESTORE_FROM.key()) ? Long.MAX_VALUE
+                : topic.find(TopicSettings.MOLDAU_RETENTION_FROM_MS).orElse(Long.MIN_VALUE);
+        return new RetentionAge(hasDefaultRetention(layers, overrides), fromMs);
+    }
+
+    static boolean hasDefaultRetention(ConfigLayers layers, Map<String, String> overrides) {
+        return !overrides.containsKey(TopicSettings.RETENTION_MS.key())
+                && !TopicDefaults.hasRetention(layers.effective());
+    }
+
+    /// Whether one of the [InternalTopics] goes by [InternalTopics#DELETE_RETENTION_MS].
+    static boolean hasDefaultDeleteRetention(ConfigLayers layers, Map<String, String> overrides) {
+        String key = TopicSettings.DELETE_RETENTION_MS.key();
+        return !overrides.containsKey(key) && !layers.effective().isGiven(TopicSettings.INHERITANCE.ofNode(key));
     }
 
     private static Tiering tiering(Settings topic) {

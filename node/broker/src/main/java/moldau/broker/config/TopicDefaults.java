@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
+import moldau.wire.inventory.DefaultRetention;
 
 /// What a topic inherits from its broker, where most settings have another name and some come in
 /// hours, minutes and milliseconds, of which the finest given counts.
@@ -33,6 +34,11 @@ public final class TopicDefaults {
         texts.put(TopicSettings.SEGMENT_JITTER_MS.key(), Long.toString(segmentJitterMs(broker)));
         texts.put(TopicSettings.FLUSH_MS.key(), Long.toString(flushMs(broker)));
         return texts;
+    }
+
+    /// Whether somebody has set the time of retention for all topics.
+    public static boolean hasRetention(Settings broker) {
+        return DefaultRetention.OF_NODES.stream().map(BrokerSettings.TABLE::get).anyMatch(broker::isGiven);
     }
 
     /// How long segments are kept; -1 for ever.

@@ -50,7 +50,8 @@ public final class TopicSettings {
                     Setting::high);
     public static final Setting<Long> RETENTION_MS =
             inherited("log.retention.ms", ofLong("retention.ms", 604_800_000).atLeast(-1)
-                    .note("Milliseconds a segment is kept; -1 means forever."),
+                    .note("Milliseconds a segment is kept; -1 means forever. Unless it is set for the topic or the "
+                            + "node, it counts from a record's arrival too, and waits for running groups."),
                     node -> node.preset(null).limit(Limit.NONE).high());
     public static final Setting<Integer> MAX_MESSAGE_BYTES =
             inherited("message.max.bytes", ofInt("max.message.bytes", 1_048_588).atLeast(0)
@@ -59,8 +60,9 @@ public final class TopicSettings {
             inherited("log.index.interval.bytes", ofInt("index.interval.bytes", 4_096).atLeast(0)
                     .note("Bytes of log between two entries of its index."));
     public static final Setting<Long> DELETE_RETENTION_MS =
-            inherited("log.cleaner.delete.retention.ms", ofLong("delete.retention.ms", 86_400_000).atLeast(0)
-                    .note("How long a tombstone stays in a compacted log."));
+            inherited("log.cleaner.delete.retention.ms", ofLong("delete.retention.ms", 604_800_000).atLeast(0)
+                    .note("How long a tombstone stays in a compacted log. Unless it is set, the brokers' internal "
+                            + "topics keep theirs for a day."));
     public static final Setting<Long> MIN_COMPACTION_LAG_MS =
             inherited("log.cleaner.min.compaction.lag.ms", ofLong("min.compaction.lag.ms", 0).atLeast(0)
                     .note("A record stays as it is for at least this time."));
@@ -223,6 +225,10 @@ public final class TopicSettings {
     public static final Setting<String> MOLDAU_RESTORE_FROM =
             TABLE.add(ofString(TopicState.RESTORE_FROM, "").internal()
                     .note("Set by `moldau restore` while it fills the topic, which takes no other records meanwhile."));
+    public static final Setting<Long> MOLDAU_RETENTION_FROM_MS =
+            TABLE.add(ofLong(TopicState.RETENTION_FROM).atLeast(0).internal()
+                    .note("A time in milliseconds since 1970. Retention takes older records to be of this time. "
+                            + "`moldau restore` sets it, so that old records stay for one period of retention."));
 
     private TopicSettings() {}
 

@@ -1,5 +1,7 @@
 package moldau.broker.coordinator;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -85,6 +87,17 @@ final class Coordinators<R, M extends Machine<R>> {
     /// Returns all coordinators, including those that are still loading.
     Iterable<Hosted<R, M>> all() {
         return byPartition.values();
+    }
+
+    /// Shows each coordinator that has loaded its partition to `visitor`, and returns those partitions.
+    List<Integer> visitActive(Consumer<M> visitor) {
+        var visited = new ArrayList<Integer>();
+        byPartition.forEach((partition, hosted) -> {
+            if (!hosted.isActive()) return;
+            visitor.accept(hosted.machine());
+            visited.add(partition);
+        });
+        return visited;
     }
 
     /// @return null if we do not lead that partition

@@ -10,6 +10,7 @@ import java.util.function.BiPredicate;
 import moldau.base.Random;
 import moldau.base.Task;
 import moldau.base.metrics.Durations;
+import moldau.broker.config.TopicTuning;
 import moldau.broker.connection.Presence;
 import moldau.broker.metrics.GroupFigures;
 import moldau.broker.observer.GroupHistories;
@@ -21,6 +22,7 @@ import moldau.state.PendingReply;
 import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.Transaction;
+import moldau.state.UnreadOffsets;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
@@ -33,18 +35,21 @@ import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupRecords;
 import moldau.state.group.consumer.ConsumerLimits;
+import moldau.state.group.offsets.LogStarts;
 import moldau.state.group.share.ShareLimits;
 import moldau.state.group.streams.StreamsLimits;
 import moldau.wire.WireWriter;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
+import moldau.wire.message.OffsetFetchRequest;
 
 /// The group coordinators of one shard: one for each partition of `__consumer_offsets` that we lead
 /// there. On the shard's loop.
 public final class GroupCoordinators implements Component {
     private final Shard shard;
     private final GroupHistories histories;
+    private final long prolongedOffsetsMax;
     private final Coordinators<GroupRecord, GroupCoordinator> coordinators;
     /// Of coordinators that have ended, so that the sums never fall.
     private final EnumMap<GroupEvent, Long> formerEvents = new EnumMap<>(GroupEvent.class);
@@ -66,13 +71,16 @@ public final class GroupCoordinators implements Component {
     /// @param reconnectsAtOnce whether the client has said that it replaces a closed connection at once
     public record MemberLink(Presence presence, boolean reconnectsAtOnce) {}
 
+    /// @param prolongedOffsetsMax how many offsets of this shard may stay beyond a retention that nobody has set
     public GroupCoordinators(
-            Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
+            Shard shard, TopicTuning.Source tunings, long prolongedOffsetsMax, GroupLimits limits,
+            ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
             StreamsLimits.OfGroup streamsLimits, DisconnectPolicy disconnects, int commitTimeoutMs, Random random,
             GroupHistories histories, BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.histories = histories;
         this.shard = shard;
-        var topics = new TopicsOfShard(shard);
+        this.prolongedOffsetsMax = prolongedOffsetsMax;
+        var topics = new TopicsOfShard(shard, tunings);
         this.coordinators = new Coordinators<>(shard, CoordinatorTopics.OFFSETS, new Format(),
                 () -> new GroupCoordinator(
                         limits, consumerLimits, shareLimits, streamsLimits, disconnects, topics, random),
@@ -84,7 +92,19 @@ public final class GroupCoordinators implements Component {
         coordinators.leads(partition, hosted -> {
             hosted.machine().calendar(shard.clock().nowMs(), shard.clock().wallMs());
             hosted.machine().observations().listener(histories);
+            hosted.machine().offsetRoom(() -> offsetRoom(hosted.machine()));
         });
+    }
+
+    /// A coordinator may use what the others leave, and in any case its share. They give way at their next check.
+    private long offsetRoom(GroupCoordinator asking) {
+        long left = prolongedOffsetsMax;
+        int count = 0;
+        for (var each : coordinators.all()) {
+            if (each.machine() != asking) left -= each.machine().prolongedOffsetCount();
+            count++;
+        }
+        return Math.max(left, prolongedOffsetsMax / Math.max(1, count));
     }
 
     @Override
@@ -138,6 +158,17 @@ public final class GroupCoordinators implements Component {
         return hosted != null && hosted.isActive() ? hosted.machine().observations().snapshots() : null;
     }
 
+    /// @return the partitions whose coordinators have added theirs
+    List<Integer> addUnread(UnreadOffsets to) {
+        return coordinators.visitActive(machine -> machine.addUnread(to, shard.clock().wallMs()));
+    }
+
+    /// As [GroupCoordinator#questionsBefore]; none unless this broker has loaded the partition.
+    public List<LogStarts.Question> questionsBefore(int partition, OffsetFetchRequest request) {
+        var hosted = coordinators.at(partition);
+        return hosted != null && hosted.isActive() ? hosted.machine().questionsBefore(request) : List.of();
+    }
+
     /// Describes what has been observed of a group, if this shard coordinates it.
     public DescribeClusterResponse.GroupActivity activity(String group) {
         TopicImage topic = shard.image().topic(CoordinatorTopics.OFFSETS);
@@ -159,6 +190,8 @@ public final class GroupCoordinators implements Component {
         for (var hosted : coordinators.all()) {
             if (hosted.isActive()) hosted.<Boolean>ask(NOBODY, machine -> _ -> {
                 machine.topicsChanged(changes.names(), changes.otherNames() || hasOtherAcls);
+                machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
+                machine.partitionsCreated(changes.created());
                 return machine.topicsDeleted(changes.deleted());
             });
         }

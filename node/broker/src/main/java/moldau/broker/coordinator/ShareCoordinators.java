@@ -1,6 +1,7 @@
 package moldau.broker.coordinator;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import moldau.base.settings.Settings;
@@ -12,6 +13,7 @@ import moldau.broker.partition.Shard;
 import moldau.log.Log;
 import moldau.state.Refusal;
 import moldau.state.Reply;
+import moldau.state.UnreadOffsets;
 import moldau.state.cluster.KeptTopic;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
@@ -91,6 +93,11 @@ public final class ShareCoordinators implements Component {
                 answer.accept(ShareStateResult.refusal(GroupErrors.code(why), null));
             }
         }, machine -> _ -> machine.ask(question, shard.clock().nowMs()));
+    }
+
+    /// @return the partitions whose coordinators have added theirs
+    List<Integer> addUnread(UnreadOffsets to) {
+        return coordinators.visitActive(machine -> machine.addUnread(to));
     }
 
     /// A coordinator cannot refuse what a leader has already handed out. So its states count against the node's

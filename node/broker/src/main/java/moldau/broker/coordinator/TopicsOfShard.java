@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import moldau.broker.config.TopicTuning;
 import moldau.broker.partition.Shard;
+import moldau.log.LogSettings;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.KeptTopic;
@@ -19,10 +21,12 @@ import moldau.wire.Uuid;
 /// The cluster's topics as a shard has them now.
 final class TopicsOfShard implements Topics {
     private final Shard shard;
+    private final TopicTuning.Source tunings;
     private final KeptTopicIndex kept = new KeptTopicIndex();
 
-    TopicsOfShard(Shard shard) {
+    TopicsOfShard(Shard shard, TopicTuning.Source tunings) {
         this.shard = shard;
+        this.tunings = tunings;
     }
 
     @Override
@@ -41,6 +45,12 @@ final class TopicsOfShard implements Topics {
     public int partitionCount(String name) {
         TopicImage topic = shard.image().topic(name);
         return topic == null ? 0 : topic.partitionCount();
+    }
+
+    @Override
+    public long retentionMs(String name) {
+        LogSettings log = tunings.of(name, shard.image()).log();
+        return log.deletes() && log.retentionMs() >= 0 ? log.retentionMs() : Long.MAX_VALUE;
     }
 
     @Override

@@ -165,6 +165,11 @@ public final class ReservingDisk implements Disk {
     }
 
     @Override
+    public long usedBytes() {
+        return disk.usedBytes();
+    }
+
+    @Override
     public long totalBytes() {
         return disk.totalBytes();
     }

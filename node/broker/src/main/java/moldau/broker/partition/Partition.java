@@ -640,7 +640,8 @@ public final class Partition implements LedPartition {
     /// @param again see [RetentionHolds#deletableBefore]
     public Retention.Slice removeSomeOld(Task again) {
         long before = log.earliestOffset();
-        var slice = log.removeSomeOld(shard.wallMs(), end -> shard.holds().deletableBefore(this, end, again));
+        var slice = log.removeSomeOld(shard.wallMs(),
+                end -> shard.deletableBefore(this, end, () -> log.overdueEnd(shard.wallMs()), again));
         confirmStartAbove(before);
         return slice;
     }

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import moldau.base.Clock;
 import moldau.base.Containment;
 import moldau.base.Guard;
@@ -52,6 +53,7 @@ public final class Shard {
     private WriteGate writeGate = WriteGate.OPEN;
     private Suspicions scrubbing;
     private RetentionHolds holds = RetentionHolds.NONE;
+    private RetentionHolds readerHolds = RetentionHolds.NONE;
     private Consumer<Partition> starts = each -> each.startCheckpointed(each.log().startOffset());
     private Function<Partition, Tier> tiers = _ -> Tier.NONE;
     private Function<LogDir, Journal> journals = _ -> null;
@@ -275,8 +277,21 @@ public final class Shard {
         this.writeGate = writeGate;
     }
 
-    public RetentionHolds holds() {
-        return holds;
+    /// As [RetentionHolds#deletableBefore], for all holds together.
+    ///
+    /// @param overdueEnd gives the offset before which records wait for no reader
+    public long deletableBefore(Partition partition, long expiredEnd, LongSupplier overdueEnd, Task again) {
+        if (!partition.log().settings().retentionAge().isDefault()) {
+            return holds.deletableBefore(partition, expiredEnd, again);
+        }
+        long end = Math.min(expiredEnd, overdueEnd.getAsLong());
+        if (end < expiredEnd) end = Math.max(end, readerHolds.deletableBefore(partition, expiredEnd, again));
+        return end <= partition.log().earliestOffset() ? end : holds.deletableBefore(partition, end, again);
+    }
+
+    /// Who is asked first, where nobody has set the retention.
+    public void readerHolds(RetentionHolds holds) {
+        this.readerHolds = holds;
     }
 
     /// Who is asked before retention deletes records.

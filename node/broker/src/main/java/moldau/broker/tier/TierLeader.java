@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import moldau.base.Guard;
 import moldau.base.Saturating;
 import moldau.base.fault.DiskFault;
@@ -153,9 +154,11 @@ final class TierLeader {
 
     private long start(Log log, TierMap map) {
         long held = Math.min(log.startOffset(), map.firstFrom(log.earliestOffset(), log.startOffset()));
-        long expired = TierExpiry.start(map, held, log.settings(), log.tier().onlyLocalBytes(), all.shard.wallMs());
+        LongUnaryOperator startAt = ms -> TierExpiry.start(map, held, log.settings(), log.tier().onlyLocalBytes(), ms);
+        long expired = startAt.applyAsLong(all.shard.wallMs());
         if (expired <= held) return held;
-        return Math.max(held, all.shard.holds().deletableBefore(partition, expired, this::hurry));
+        return Math.max(held, all.shard.deletableBefore(partition, expired,
+                () -> startAt.applyAsLong(log.settings().overdueAsOfMs(all.shard.wallMs())), this::hurry));
     }
 
     private boolean copyOrBreak() {

@@ -89,7 +89,7 @@ class LateMarkerTest {
         var marker = new WriteTxnMarkersRequest.Marker(PRODUCER, (short) 0, true,
                 List.of(new WriteTxnMarkersRequest.Topic("orders", List.of(0))), 0, (byte) 0);
         var participation = new Participation(owner, null, null, null, null, null);
-        var local = new Local(null, null, null, null, participation, null, null);
+        var local = new Local(null, null, null, null, participation, null, null, null);
         var ends = new ArrayList<Long>();
 
         broker.on(owner.loop(), () -> {

@@ -56,7 +56,7 @@ class MissedDeletionTest {
     private final TransactionCoordinators coordinators = new TransactionCoordinators(ofCoordinator,
             TransactionLimits.DEFAULT, null, (_, _, _, _) -> { },
             new MissedMarkers(SELF, ofCoordinator, null, () -> 1), (_, why) -> fail(why));
-    private final Local local = new Local(null, null, null, coordinators, null, null, null);
+    private final Local local = new Local(null, null, null, coordinators, null, null, null, null);
     private boolean isInTouch = true;
     private boolean isVerifying = true;
     private final Participation participation = new Participation(ofLeader, broker.shards, List.of(local, local),

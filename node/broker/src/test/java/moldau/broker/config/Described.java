@@ -35,12 +35,19 @@ final class Described {
                 section = new ArrayList<>();
                 sections.put(line.substring(2), section);
             } else {
-                section.add(line);
+                section.add(withSaferDefault(line));
             }
         }
         Map<String, String> texts = new TreeMap<>();
         sections.forEach((name, lines) -> texts.put(name, joined(lines)));
         return texts;
+    }
+
+    private static String withSaferDefault(String line) {
+        String[] fields = line.split("\t", -1);
+        if (!(Fact.SAFER_DEFAULTS.get(fields[0]) instanceof String ours)) return line;
+        if (fields[3].equals("DEFAULT_CONFIG")) fields[2] = ours;
+        return String.join("\t", fields).replaceFirst("=[^=]*$", "=" + ours);
     }
 
     static String all(List<ConfigEntry> entries) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,11 @@ record Fact(String key, String type, String preset, String valid, String importa
     private static final Pattern RANGE =
             Pattern.compile("\\[(-?[\\d.]+),\\.\\.\\.(?:,(-?[\\d.]+))?].*");
     private static final Pattern WORDS = Pattern.compile("(?:\\(.*\\) )?\\[([\\w, ]+)]");
+
+    /// The defaults that differ from Kafka's on purpose.
+    static final Map<String, String> SAFER_DEFAULTS = Map.of(
+            "delete.retention.ms", "604800000",
+            "log.cleaner.delete.retention.ms", "604800000");
 
     static List<Fact> read(String file) {
         try (var in = Fact.class.getResourceAsStream(file)) {
@@ -64,7 +70,7 @@ record Fact(String key, String type, String preset, String valid, String importa
     }
 
     private <T> void assertPreset(Setting<T> setting) {
-        assertEquals(presetText(), setting.preset() == null ? "null"
+        assertEquals(SAFER_DEFAULTS.getOrDefault(key, presetText()), setting.preset() == null ? "null"
                 : setting.text(setting.preset()), key);
     }
 

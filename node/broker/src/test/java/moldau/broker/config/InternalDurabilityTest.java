@@ -45,8 +45,9 @@ class InternalDurabilityTest {
 
         assertEquals("fsync DEFAULT", inherited.value() + " " + inherited.source());
         assertEquals("fsync TOPIC", stored.value() + " " + stored.source());
-        assertEquals(ConfigDescriptions.topic(layers, Map.of(), Set.of()),
-                ConfigDescriptions.internalTopic(layers, Map.of(), Set.of()));
+        Map<String, String> tombstones = Map.of("delete.retention.ms", "1000");
+        assertEquals(ConfigDescriptions.topic(layers, tombstones, Set.of()),
+                ConfigDescriptions.internalTopic(layers, tombstones, Set.of()));
     }
 
     @Test

@@ -92,10 +92,11 @@ class NodeSettingsTest {
     }
 
     @Test
-    void aFileThatSetsNothingMeansKafkasDefaultsAndFlushes() {
+    void aFileThatSetsNothingMeansKafkasDefaultsWithFlushesAndAWeekForTombstones() {
         NodeSettings node = read(BOTH + TWO + BOOTSTRAP);
 
-        assertEquals(LogSettings.DEFAULT.withFlush(Long.MAX_VALUE, Long.MAX_VALUE, LogSettings.Durability.FSYNC),
+        assertEquals(LogSettings.DEFAULT.withFlush(Long.MAX_VALUE, Long.MAX_VALUE, LogSettings.Durability.FSYNC)
+                        .withCompaction(new LogSettings.Compaction(0.5, 0, Long.MAX_VALUE, 604_800_000)),
                 TopicConfigs.log(TopicConfigs.effective(ConfigLayers.of(node), Map.of())));
     }
 

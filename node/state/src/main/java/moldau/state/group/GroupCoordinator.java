@@ -3,7 +3,9 @@ package moldau.state.group;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import moldau.base.NotReplayed;
 import moldau.base.Random;
 import moldau.base.Saturating;
@@ -11,6 +13,7 @@ import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.PendingReply;
 import moldau.state.Transaction;
+import moldau.state.UnreadOffsets;
 import moldau.state.group.classic.ClassicGroup;
 import moldau.state.group.classic.Joins;
 import moldau.state.group.classic.Rebalances;
@@ -40,7 +43,10 @@ import moldau.state.group.offsets.Deletions;
 import moldau.state.group.offsets.Expiry;
 import moldau.state.group.offsets.Fetches;
 import moldau.state.group.offsets.KeptOffsets;
+import moldau.state.group.offsets.LogStarts;
+import moldau.state.group.offsets.LaterPartitions;
 import moldau.state.group.offsets.Offsets;
+import moldau.state.group.offsets.RunningGroups;
 import moldau.state.group.share.ShareErrands;
 import moldau.state.group.share.ShareGroup;
 import moldau.state.group.share.ShareLimits;
@@ -120,6 +126,11 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final Deletions deletions;
     private final Expiry expiry;
     private final KeptOffsets keptOffsets;
+    private final LaterPartitions laterPartitions;
+    private final LogStarts logStarts;
+    private final RunningGroups running;
+    @NotReplayed("Only a leader lets offsets expire.")
+    private LongSupplier offsetRoom = () -> Long.MAX_VALUE;
     private final Descriptions descriptions;
     private final Downgrades downgrades;
     private final ConsumerFences fences;
@@ -139,11 +150,13 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private boolean active;
     @NotReplayed("Each leader reads its own clock.")
     private long wallAheadMs;
+    @NotReplayed("Each leader reads its own clock.")
+    private long lastWallMs;
     @NotReplayed("Timers start again with each leader.")
     private long expiryDeadlineMs = NEVER;
     @NotReplayed("Timers start again with each leader.")
-    private long keptDeadlineMs = NEVER;
-    /// A tick moves kept offsets or does the other work, never both. What it leaves waits for the next millisecond.
+    private long offsetsDeadlineMs = NEVER;
+    /// A tick settles offsets or does the other work, never both. What it leaves waits for the next millisecond.
     @NotReplayed("Timers start again with each leader.")
     private long pausedUntilMs = Long.MIN_VALUE;
 
@@ -167,10 +180,13 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 new ClassicMembers(consumerLimits, groups, topics, fences, downgrades, alarms, random);
         joins = new Joins(limits, groups, rebalances, alarms, classicMembers, random);
         sessions = new Sessions(groups, rebalances, classicMembers, alarms);
-        commits = new Commits(limits, groups, topics, keptOffsets);
+        commits = new Commits(limits, groups, offsets, topics, keptOffsets);
         fetches = new Fetches(groups, offsets, topics);
         deletions = new Deletions(groups, offsets, topics);
-        expiry = new Expiry(limits, groups, offsets);
+        expiry = new Expiry(limits, groups, offsets, topics);
+        laterPartitions = new LaterPartitions(groups, offsets, topics);
+        logStarts = new LogStarts(groups, offsets, topics);
+        running = new RunningGroups(groups, offsets, topics);
         descriptions = new Descriptions(groups);
         shareMembers = new ShareMembers(shareLimits, groups, topics, alarms);
         shareOffsets = new ShareOffsets(shareLimits, groups, topics);
@@ -182,6 +198,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     /// calendar has been set. Every `Caller` tells it anew.
     public void calendar(long nowMs, long wallMs) {
         wallAheadMs = wallMs - nowMs;
+        lastWallMs = wallMs;
     }
 
     /// May be answered later: when the rebalance it belongs to ends.
@@ -260,7 +277,27 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     public Decision<GroupRecord, OffsetFetchResponse> fetchOffsets(
             Caller caller, OffsetFetchRequest request) {
-        return fetches.fetch(caller, request);
+        return fetchOffsets(caller, request, List.of());
+    }
+
+    /// What the leaders have to be asked before [#fetchOffsets(Caller, OffsetFetchRequest, List)].
+    ///
+    /// @param request for one group
+    public List<LogStarts.Question> questionsBefore(OffsetFetchRequest request) {
+        return limits.givesOffsets() ? logStarts.questions(Fetches.firstGroup(request), request.requireStable())
+                : List.of();
+    }
+
+    /// Answers after it has given the request's first group the offsets that keep it from skipping records.
+    public Decision<GroupRecord, OffsetFetchResponse> fetchOffsets(
+            Caller caller, OffsetFetchRequest request, List<LogStarts.Answer> starts) {
+        if (!limits.givesOffsets()) return fetches.fetch(caller, request);
+        String group = Fetches.firstGroup(request).groupId();
+        // New partitions come first, because an offset that is given says how many partitions the group knows.
+        List<GroupRecord> given = laterPartitions.missing(group, caller.wallMs());
+        if (given.isEmpty()) given = logStarts.moves(group, starts, caller.wallMs());
+        return given.isEmpty() ? fetches.fetch(caller, request)
+                : Decision.first(given, () -> fetchOffsets(caller, request, starts)).divisible();
     }
 
     public Decision<GroupRecord, OffsetDeleteResponse> deleteOffsets(OffsetDeleteRequest request) {
@@ -331,6 +368,21 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         return offsets.count();
     }
 
+    /// Adds the offsets of the running groups.
+    public void addUnread(UnreadOffsets to, long wallMs) {
+        running.addOffsets(to, wallMs);
+    }
+
+    /// @param room says how many offsets may stay beyond a retention that nobody has set
+    public void offsetRoom(LongSupplier room) {
+        offsetRoom = room;
+    }
+
+    /// How many offsets do.
+    public long prolongedOffsetCount() {
+        return expiry.prolongedCount();
+    }
+
     /// The decisions on members of share groups.
     public ShareMembers shareMembers() {
         return shareMembers;
@@ -362,20 +414,39 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         }
     }
 
+    /// Partitions were created, with their topic or for one that was there. [#topicsDeleted] gives the groups their
+    /// offsets.
+    ///
+    /// @param firsts by topic, the first of them
+    public void partitionsCreated(Map<String, Integer> firsts) {
+        if (limits.givesOffsets()) laterPartitions.created(firsts);
+    }
+
     /// Topics were deleted, and with them every offset committed for them. The offsets of topics that can be undeleted
     /// are set aside instead, and those of undeleted topics come back.
     ///
     /// @return answered with true when all is gone
     public Decision<GroupRecord, Boolean> topicsDeleted(Set<String> names) {
         // If a write fails, a tick tries again.
-        keptDeadlineMs = 0;
+        offsetsDeadlineMs = 0;
         List<GroupRecord> moves = keptOffsets.moves();
         if (!moves.isEmpty()) return Decision.first(moves, () -> topicsDeleted(names)).divisible();
-        keptDeadlineMs = NEVER;
         List<GroupRecord> records = deletions.deletedTopics(names);
-        return records.size() < GroupLimits.RECORDS_MAX
-                ? Decision.of(records, true).divisible()
-                : Decision.first(records, () -> topicsDeleted(names)).divisible();
+        boolean areAll = records.size() < GroupLimits.RECORDS_MAX;
+        return Decision.first(records, () -> areAll ? settleOffsets() : topicsDeleted(names)).divisible();
+    }
+
+    private Decision<GroupRecord, Boolean> settleOffsets() {
+        List<GroupRecord> due = dueOffsets();
+        if (!due.isEmpty()) return Decision.first(due, this::settleOffsets).divisible();
+        offsetsDeadlineMs = NEVER;
+        return Decision.answer(true);
+    }
+
+    /// The next records that bring the offsets in line with the topics.
+    private List<GroupRecord> dueOffsets() {
+        List<GroupRecord> moves = keptOffsets.moves();
+        return !moves.isEmpty() || !limits.givesOffsets() ? moves : laterPartitions.missing(lastWallMs);
     }
 
     @Override
@@ -423,7 +494,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             existsByOffsets(group);
             observations.offsetsChanged(group);
         }
-        if (keptOffsets.waitsForTransaction()) keptDeadlineMs = 0;
+        if (keptOffsets.waitsForTransaction()) offsetsDeadlineMs = 0;
     }
 
     private void existsByOffsets(String group) {
@@ -438,7 +509,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     @Override
     public void activate(long nowMs) {
         active = true;
-        if (!keptOffsets.moves().isEmpty()) keptDeadlineMs = nowMs;
+        if (!dueOffsets().isEmpty()) offsetsDeadlineMs = nowMs;
         expiryDeadlineMs = Saturating.plus(nowMs, limits.retentionCheckMs());
         for (Group each : groups.all()) {
             switch (each) {
@@ -458,11 +529,11 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     @Override
     public Decision<GroupRecord, ?> tick(long nowMs) {
         pausedUntilMs = nowMs + 1;
-        if (keptDeadlineMs <= nowMs) {
-            keptDeadlineMs = nowMs + GroupLimits.RETRY_MS;
-            List<GroupRecord> moves = keptOffsets.moves();
-            if (!moves.isEmpty()) return Decision.<GroupRecord, Void>later(moves).divisible();
-            keptDeadlineMs = NEVER;
+        if (offsetsDeadlineMs <= nowMs) {
+            offsetsDeadlineMs = nowMs + GroupLimits.RETRY_MS;
+            List<GroupRecord> due = dueOffsets();
+            if (!due.isEmpty()) return Decision.<GroupRecord, Void>later(due).divisible();
+            offsetsDeadlineMs = NEVER;
         }
         var turn = new Turn(nowMs, nowMs + wallAheadMs);
         var downgraded = new ArrayList<String>();
@@ -496,8 +567,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     private Decision<GroupRecord, Void> expire(Turn turn) {
         // A transaction may have committed offsets after their topic was deleted.
-        if (!keptOffsets.moves().isEmpty()) keptDeadlineMs = turn.nowMs;
-        List<GroupRecord> expired = expiry.expired(turn.wallMs);
+        if (!keptOffsets.moves().isEmpty()) offsetsDeadlineMs = turn.nowMs;
+        List<GroupRecord> expired = expiry.expired(turn.wallMs, offsetRoom.getAsLong());
         boolean more = expired.size() >= GroupLimits.RECORDS_MAX;
         expiryDeadlineMs = Saturating.plus(turn.nowMs, more ? GroupLimits.RETRY_MS : limits.retentionCheckMs());
         return Decision.<GroupRecord, Void>later(expired).divisible();
@@ -507,7 +578,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public long nextDeadlineMs() {
         if (!active) return NEVER;
         long ofMembersMs = Math.min(alarms.nextMs(), connections.nextDeadlineMs());
-        return Math.max(pausedUntilMs, Math.min(Math.min(expiryDeadlineMs, keptDeadlineMs), ofMembersMs));
+        return Math.max(pausedUntilMs, Math.min(Math.min(expiryDeadlineMs, offsetsDeadlineMs), ofMembersMs));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.function.IntSupplier;
 import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.state.Machine;
+import moldau.state.UnreadOffsets;
 import moldau.state.share.ShareStateRecord.Snapshot;
 import moldau.state.share.ShareStateRecord.Tombstone;
 import moldau.state.share.ShareStateRecord.Update;
@@ -77,6 +78,14 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     /// Records the difference between the wall clock and the monotonic clock.
     public void calendar(long nowMs, long wallMs) {
         wallAheadMs = wallMs - nowMs;
+    }
+
+    /// Adds the offset of each queue's first unfinished job. One that has not begun may want all.
+    public void addUnread(UnreadOffsets to) {
+        kept.forEach((key, known) -> {
+            if (!to.wants(key.topicId())) return;
+            to.add(key.topicId(), key.partition(), Math.max(0, known.now.progress().start()), key.group());
+        });
     }
 
     public Decision<ShareStateRecord, ShareStateResult> ask(ShareStateRequest question, long nowMs) {

@@ -72,6 +72,8 @@ final class Stage implements Topics {
     GroupCoordinator coordinator;
     Runtime<GroupRecord> runtime;
     boolean commitsByItself = true;
+    /// Of every topic.
+    long retentionMs;
     long committedEnd;
     long nowMs = 1_000;
     private long lastBits;
@@ -400,6 +402,11 @@ final class Stage implements Topics {
 
     private Uuid latestId(String name) {
         return ids.getOrDefault(name, new Uuid(7, name.hashCode()));
+    }
+
+    @Override
+    public long retentionMs(String name) {
+        return retentionMs;
     }
 
     @Override

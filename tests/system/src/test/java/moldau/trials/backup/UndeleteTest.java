@@ -54,7 +54,7 @@ class UndeleteTest {
             aborting.abortTransaction();
             Site.await("both transactions", () -> !site.run("txn", "ls").contains("Prepare"));
             site.run("topic", "create", "orders");
-            assertEquals(Map.of(), site.admin.groupOffsets().committed("billing"));
+            assertEquals(0, site.admin.groupOffsets().committed("billing").get(ORDERS).offset());
             site.write("orders", "of the namesake");
             site.admin.groupOffsets().commit("billing", Map.of(ORDERS, 1L));
             assertTrue(site.say("topic", "undelete", "orders").err().contains("--id " + id));

@@ -41,6 +41,7 @@ class GroupTranscriptsTest {
         try {
             var lines = new ArrayList<>(settings);
             lines.add("offsets.topic.num.partitions=1");
+            lines.add("moldau.group.initial.offsets.enable=false");
             return NodeProcess.in(Files.createTempDirectory(home, "node")).start(lines.toArray(String[]::new));
         } catch (IOException e) {
             throw new IllegalStateException(e);

@@ -50,6 +50,7 @@ final class Broker implements AutoCloseable {
                 "share.coordinator.state.topic.replication.factor", "share.coordinator.state.topic.min.isr")) {
             node.with(one, "1");
         }
+        node.with("moldau.group.initial.offsets.enable", "false");
         settings.forEach(node::with);
         // With an authorizer the ACL requests work, and every request is also read by the checks of permissions.
         node.with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")

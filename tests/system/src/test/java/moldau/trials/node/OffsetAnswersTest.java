@@ -52,7 +52,8 @@ class OffsetAnswersTest {
 
     @Test
     void committingAndReadingAsksForTheSameMembershipAsApacheKafka() throws Exception {
-        try (NodeProcess node = NodeProcess.in(home).start(); var wire = new Wire(node.port())) {
+        try (NodeProcess node = NodeProcess.in(home).start("moldau.group.initial.offsets.enable=false");
+                var wire = new Wire(node.port())) {
             this.wire = wire;
             DurabilityTest.create(node, new NewTopic("t", 1, (short) 1));
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {

@@ -272,7 +272,8 @@ class InstanceLifeTest {
 
         assertTrue(streams.close(Lab.PATIENCE));
 
-        assertEquals(Map.of(), lab.admin().groupOffsets().committed("last"));
+        // The broker gives a group the start of a partition that it finds empty.
+        lab.admin().groupOffsets().committed("last").values().forEach(each -> assertEquals(0, each.offset()));
         // It was the only instance, so a successor does not wait for it, with or without its state.
         assertEquals(List.of(), lab.admin().groups().participants("last").all());
     }

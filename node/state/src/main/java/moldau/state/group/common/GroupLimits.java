@@ -9,6 +9,8 @@ package moldau.state.group.common;
 /// @param metadataBytesMax `offset.metadata.max.bytes`, of one committed offset
 /// @param retentionMs `offsets.retention.minutes`, in ms
 /// @param retentionCheckMs `offsets.retention.check.interval.ms`
+/// @param prolongsOffsets whether nobody has set `offsets.retention.minutes`
+/// @param givesOffsets `moldau.group.initial.offsets.enable`
 public record GroupLimits(
         int sessionTimeoutMsMin,
         int sessionTimeoutMsMax,
@@ -16,10 +18,13 @@ public record GroupLimits(
         int membersMax,
         int metadataBytesMax,
         long retentionMs,
-        long retentionCheckMs) {
+        long retentionCheckMs,
+        boolean prolongsOffsets,
+        boolean givesOffsets) {
 
+    /// Apache Kafka's defaults.
     public static final GroupLimits DEFAULT = new GroupLimits(
-            6_000, 1_800_000, 3_000, Integer.MAX_VALUE, 4_096, 7L * 24 * 3_600_000, 600_000);
+            6_000, 1_800_000, 3_000, Integer.MAX_VALUE, 4_096, 7L * 24 * 3_600_000, 600_000, false, false);
 
     /// A new member has no id yet and cannot send heartbeats, and while its request is parked a lost
     /// connection goes unseen. After this long it is taken for gone; a client that is still there
@@ -48,16 +53,21 @@ public record GroupLimits(
 
     public GroupLimits withInitialRebalanceDelayMs(int delayMs) {
         return new GroupLimits(sessionTimeoutMsMin, sessionTimeoutMsMax, delayMs, membersMax,
-                metadataBytesMax, retentionMs, retentionCheckMs);
+                metadataBytesMax, retentionMs, retentionCheckMs, prolongsOffsets, givesOffsets);
     }
 
     public GroupLimits withMembersMax(int membersMax) {
         return new GroupLimits(sessionTimeoutMsMin, sessionTimeoutMsMax, initialRebalanceDelayMs,
-                membersMax, metadataBytesMax, retentionMs, retentionCheckMs);
+                membersMax, metadataBytesMax, retentionMs, retentionCheckMs, prolongsOffsets, givesOffsets);
     }
 
     public GroupLimits withRetention(long retentionMs, long checkMs) {
         return new GroupLimits(sessionTimeoutMsMin, sessionTimeoutMsMax, initialRebalanceDelayMs,
-                membersMax, metadataBytesMax, retentionMs, checkMs);
+                membersMax, metadataBytesMax, retentionMs, checkMs, prolongsOffsets, givesOffsets);
+    }
+
+    public GroupLimits withSafeOffsets(boolean prolongsOffsets, boolean givesOffsets) {
+        return new GroupLimits(sessionTimeoutMsMin, sessionTimeoutMsMax, initialRebalanceDelayMs,
+                membersMax, metadataBytesMax, retentionMs, retentionCheckMs, prolongsOffsets, givesOffsets);
     }
 }

@@ -13,6 +13,11 @@ public interface Topics {
     /// How many partitions the topic has, 0 if there is no such topic.
     int partitionCount(String name);
 
+    /// For how long the topic keeps its records; `Long.MAX_VALUE` if it has no limit of time.
+    default long retentionMs(String name) {
+        return 0;
+    }
+
     /// A deleted topic that can still be undeleted, so that what groups know about it has to stay.
     record Kept(String name, int partitionCount) {}
 

@@ -18,6 +18,7 @@ import moldau.state.group.common.Records;
 import moldau.state.group.common.Topics;
 import moldau.state.group.consumer.ConsumerGroup;
 import moldau.state.group.consumer.ConsumerMember;
+import moldau.state.group.offsets.Offsets.Partition;
 import moldau.state.group.share.ShareGroup;
 import moldau.state.group.streams.StreamsGroup;
 import moldau.wire.Errors;
@@ -42,12 +43,14 @@ public final class Commits {
 
     private final GroupLimits limits;
     private final Groups groups;
+    private final Offsets offsets;
     private final Topics topics;
     private final KeptOffsets kept;
 
-    public Commits(GroupLimits limits, Groups groups, Topics topics, KeptOffsets kept) {
+    public Commits(GroupLimits limits, Groups groups, Offsets offsets, Topics topics, KeptOffsets kept) {
         this.limits = limits;
         this.groups = groups;
+        this.offsets = offsets;
         this.topics = topics;
         this.kept = kept;
     }
@@ -109,6 +112,7 @@ public final class Commits {
                         .withMetadata(note(each.committedMetadata()))
                         .withCommitTimestamp(caller.wallMs())
                         .withExpireTimestamp(expireWallMs)
+                        .withPartitionsKnown(partitionsKnown(request.groupId(), name, index))
                         .withTopicId(id);
                 records.add(Records.offset(request.groupId(), name, index, value));
             }
@@ -212,6 +216,10 @@ public final class Commits {
         return unassigned ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
+    private int partitionsKnown(String group, String topic, int index) {
+        return limits.givesOffsets() ? LaterPartitions.known(offsets, topics, group, new Partition(topic, index)) : 0;
+    }
+
     private short checkMetadata(String metadata) {
         boolean tooLarge = metadata != null && metadata.length() > limits.metadataBytesMax();
         return tooLarge ? Errors.OFFSET_METADATA_TOO_LARGE : Errors.NONE;
@@ -251,6 +259,7 @@ public final class Commits {
                             .withLeaderEpoch(each.committedLeaderEpoch())
                             .withMetadata(note(each.committedMetadata()))
                             .withCommitTimestamp(caller.wallMs())
+                            .withPartitionsKnown(partitionsKnown(request.groupId(), name, index))
                             .withTopicId(id);
                     records.add(Records.offset(request.groupId(), name, index, value));
                 }

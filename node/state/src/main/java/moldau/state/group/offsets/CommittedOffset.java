@@ -13,6 +13,7 @@ import moldau.wire.record.OffsetCommitValue;
 /// @param commitWallMs when it was committed
 /// @param expireWallMs when it ends, as old clients could demand; -1: by the broker's retention
 /// @param topicId of the topic it was committed for, zero if unknown
+/// @param partitionsKnown see [LaterPartitions]; 0 if the committer's broker did not say
 /// @param recordOffset where its record lies in the coordinator's log
 record CommittedOffset(
         long offset,
@@ -23,6 +24,8 @@ record CommittedOffset(
         long expireWallMs,
         @NotReplayed(value = "Kafka's record for an offset with its own expiry has no topic id.", when = "hasOwnExpiry")
         Uuid topicId,
+        @NotReplayed(value = "Nor has it any other tagged field.", when = "hasOwnExpiry")
+        int partitionsKnown,
         long recordOffset) {
 
     static CommittedOffset of(OffsetCommitValue value, long recordOffset) {
@@ -34,7 +37,19 @@ record CommittedOffset(
                 value.commitTimestamp(),
                 value.expireTimestamp(),
                 value.topicId(),
+                value.partitionsKnown(),
                 recordOffset);
+    }
+
+    /// An offset that the coordinator gives a group.
+    static OffsetCommitValue given(long offset, Uuid topicId, int partitionsKnown, long wallMs) {
+        return OffsetCommitValue.DEFAULT.withOffset(offset).withCommitTimestamp(wallMs).withTopicId(topicId)
+                .withPartitionsKnown(partitionsKnown);
+    }
+
+    /// Returns 0 if it does not say, or is of another topic.
+    int partitionsKnownOf(Uuid topicId) {
+        return this.topicId.equals(topicId) ? partitionsKnown : 0;
     }
 
     boolean hasOwnExpiry() {
@@ -43,7 +58,7 @@ record CommittedOffset(
 
     OffsetCommitValue value() {
         return OffsetCommitValue.DEFAULT.withOffset(offset).withLeaderEpoch(leaderEpoch).withMetadata(metadata)
-                .withIsMirrored(isMirrored)
+                .withIsMirrored(isMirrored).withPartitionsKnown(partitionsKnown)
                 .withCommitTimestamp(commitWallMs).withTopicId(topicId);
     }
 

@@ -1,20 +1,20 @@
 package moldau.state.group.offsets;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import moldau.base.NotReplayed;
-import moldau.state.group.classic.ClassicGroup;
 import moldau.state.group.common.Group;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
-import moldau.state.group.common.GroupState;
 import moldau.state.group.common.Groups;
 import moldau.state.group.common.Records;
-import moldau.state.group.consumer.ConsumerGroup;
+import moldau.state.group.common.Topics;
 import moldau.state.group.offsets.Offsets.Partition;
 import moldau.state.group.share.ShareGroup;
-import moldau.state.group.streams.StreamsGroup;
 import moldau.wire.observer.MembershipChange;
 
 /// Which offsets and groups have outlived their use (KIP-211).
@@ -29,32 +29,43 @@ import moldau.wire.observer.MembershipChange;
 /// - A simple group keeps each for the retention after its commit.
 /// - A time demanded by the committer (old clients) goes before the retention.
 /// - Open transactions keep what they committed for.
+/// - Unless somebody has set the retention, an offset is prolonged: it stays for 90 days, or for as long as its topic
+///   keeps records. If the node lacks room for all such offsets, those go that have been idle for longest.
 ///
 /// A group without members and offsets goes too.
 public final class Expiry {
     /// An offset that is read has lost at most a tenth of its retention when the last member leaves.
     private static final int RENEWALS_PER_RETENTION = 10;
+    private static final long PROLONGED_MS_MIN = TimeUnit.DAYS.toMillis(90);
 
     private final GroupLimits limits;
     private final Groups groups;
     private final Offsets offsets;
+    private final Topics topics;
+    @NotReplayed("Each check counts them anew.")
+    private long prolongedCount;
     @NotReplayed("Metrics count from the start of a leadership.")
     private long count;
 
-    public Expiry(GroupLimits limits, Groups groups, Offsets offsets) {
+    public Expiry(GroupLimits limits, Groups groups, Offsets offsets, Topics topics) {
         this.limits = limits;
         this.groups = groups;
         this.offsets = offsets;
+        this.topics = topics;
     }
 
     /// Tombstones for all that has expired, and the renewals that are due: about `GroupLimits.RECORDS_MAX` records at
     /// most. The rest is left for the next call.
-    public List<GroupRecord> expired(long wallMs) {
+    ///
+    /// @param room for so many prolonged offsets
+    public List<GroupRecord> expired(long wallMs, long room) {
+        long crowdedMs = limits.prolongsOffsets() ? crowdedMs(wallMs, room) : 0;
+        prolongedCount = 0;
         var records = new ArrayList<GroupRecord>();
         for (Group group : groups.all()) {
             if (records.size() >= GroupLimits.RECORDS_MAX) break;
             long before = count;
-            expire(group, wallMs, records);
+            expire(group, wallMs, crowdedMs, records);
             if (count == before) continue;
             groups.events().ofGroup(group.id(), MembershipChange.OFFSETS_EXPIRED, "partitions: " + (count - before));
         }
@@ -66,7 +77,12 @@ public final class Expiry {
         return count;
     }
 
-    private void expire(Group group, long wallMs, List<GroupRecord> records) {
+    /// How many offsets the last check has prolonged.
+    public long prolongedCount() {
+        return prolongedCount;
+    }
+
+    private void expire(Group group, long wallMs, long crowdedMs, List<GroupRecord> records) {
         boolean allExpired = !offsets.isPending(group.id());
         for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group.id()).entrySet()) {
             if (records.size() >= GroupLimits.RECORDS_MAX) return;
@@ -75,13 +91,13 @@ public final class Expiry {
             // A record for the same key would cancel the offset that an open transaction has committed.
             if (offsets.isPending(group.id(), partition) || KeptOffsets.isKept(partition)) {
                 allExpired = false;
-            } else if (isRead(group, partition.topic())) {
+            } else if (OffsetUse.mayRead(group, partition.topic())) {
                 allExpired = false;
                 if (needsRenewal(committed, wallMs)) {
                     records.add(Records.offset(group.id(), partition.topic(), partition.index(),
                             committed.value().withCommitTimestamp(wallMs)));
                 }
-            } else if (isExpired(group, committed, wallMs)) {
+            } else if (isExpired(group, partition.topic(), committed, wallMs, crowdedMs)) {
                 records.add(Deletions.tombstone(group.id(), partition));
                 count++;
             } else {
@@ -94,39 +110,36 @@ public final class Expiry {
         }
     }
 
-    /// Whether a member reads the topic, or may do so.
-    private static boolean isRead(Group group, String topic) {
-        return switch (group) {
-            case ClassicGroup classic -> !isSimple(classic) && !classic.isEmpty() && !isUnread(classic, topic);
-            case ConsumerGroup consumer -> consumer.subscribedTopics().contains(topic);
-            case StreamsGroup streams -> streams.reads(topic);
-            case ShareGroup _ -> !group.isEmpty();
-            default -> throw new AssertionError(group.type());
-        };
-    }
-
     private boolean needsRenewal(CommittedOffset committed, long wallMs) {
         return !committed.hasOwnExpiry()
                 && wallMs - committed.commitWallMs() > limits.retentionMs() / RENEWALS_PER_RETENTION;
     }
 
-    private boolean isExpired(Group group, CommittedOffset committed, long wallMs) {
+    /// Counts the offset if it is prolonged.
+    private boolean isExpired(Group group, String topic, CommittedOffset committed, long wallMs, long crowdedMs) {
         if (committed.hasOwnExpiry()) return wallMs >= committed.expireWallMs();
-        long sinceWallMs = committed.commitWallMs();
-        if (group instanceof ClassicGroup classic && !isSimple(classic) && classic.isEmpty()) {
-            sinceWallMs = Math.max(sinceWallMs, classic.stateSinceWallMs());
+        long idleMs = OffsetUse.idleMs(group, committed, wallMs);
+        if (idleMs < limits.retentionMs()) return false;
+        if (idleMs >= crowdedMs || idleMs >= PROLONGED_MS_MIN && idleMs >= topics.retentionMs(topic)) return true;
+        prolongedCount++;
+        return false;
+    }
+
+    /// Returns the time of idleness from which there is no room to prolong an offset.
+    private long crowdedMs(long wallMs, long room) {
+        if (offsets.count() <= room) return Long.MAX_VALUE;
+        var idle = LongStream.builder();
+        for (String id : offsets.groups()) {
+            Group group = groups.get(id);
+            offsets.of(id).forEach((partition, committed) -> {
+                long idleMs = OffsetUse.idleMs(group, committed, wallMs);
+                if (idleMs < limits.retentionMs() || KeptOffsets.isKept(partition)) return;
+                if (!OffsetUse.mayRead(group, partition.topic())) idle.add(idleMs);
+            });
         }
-        return wallMs - sinceWallMs >= limits.retentionMs();
-    }
-
-    private static boolean isSimple(ClassicGroup group) {
-        return group.protocolType().isEmpty();
-    }
-
-    private static boolean isUnread(ClassicGroup group, String topic) {
-        return group.is(GroupState.STABLE)
-                && group.isConsumer()
-                && group.knowsSubscriptions()
-                && !group.isSubscribed(topic);
+        long[] idleMs = idle.build().toArray();
+        if (idleMs.length <= room) return Long.MAX_VALUE;
+        Arrays.sort(idleMs);
+        return idleMs[(int) room];
     }
 }

@@ -45,7 +45,9 @@ public final class Fetches {
         return Decision.answer(OffsetFetchResponse.DEFAULT.withGroups(answered));
     }
 
-    private OffsetFetchResponse fetchOne(OffsetFetchRequest request) {
+    /// The first group of a request, in the form of the later versions.
+    public static OffsetFetchRequest.Group firstGroup(OffsetFetchRequest request) {
+        if (!request.groups().isEmpty()) return request.groups().getFirst();
         List<OffsetFetchRequest.GroupTopic> asked = null;
         if (request.topics() != null) {
             asked = new ArrayList<>(request.topics().size());
@@ -55,11 +57,11 @@ public final class Fetches {
                         .withPartitionIndexes(each.partitionIndexes()));
             }
         }
-        OffsetFetchRequest.Group group = OffsetFetchRequest.Group.DEFAULT
-                .withGroupId(request.groupId())
-                .withTopics(asked);
-        OffsetFetchResponse.Group answer =
-                fetch(group, MANY_GROUPS_SINCE, request.requireStable());
+        return OffsetFetchRequest.Group.DEFAULT.withGroupId(request.groupId()).withTopics(asked);
+    }
+
+    private OffsetFetchResponse fetchOne(OffsetFetchRequest request) {
+        OffsetFetchResponse.Group answer = fetch(firstGroup(request), MANY_GROUPS_SINCE, request.requireStable());
         var answered = new ArrayList<OffsetFetchResponse.Topic>(answer.topics().size());
         for (OffsetFetchResponse.GroupTopic topic : answer.topics()) {
             var partitions = new ArrayList<OffsetFetchResponse.Partition>(topic.partitions().size());

@@ -53,6 +53,11 @@ public final class Offsets {
         return byGroup.getOrDefault(group, NONE);
     }
 
+    /// Those in one topic; not to be changed.
+    SortedMap<Partition, CommittedOffset> of(String group, String topic) {
+        return of(group).subMap(new Partition(topic, 0), new Partition(topic, Integer.MAX_VALUE));
+    }
+
     /// Copies a group's offsets.
     public List<TopicOffsets> copy(String group) {
         var copies = new ArrayList<TopicOffsets>(1);
