@@ -335,7 +335,7 @@ public final class Restore {
             timed.put(name, result.timed());
         }
         if (plan.untilMs() != Long.MAX_VALUE) TimedRecords.notes(timed, plan.base().id()).forEach(notes);
-        oldestMs.forEach((topic, ms) -> warnOfRetention(topic, inEffect.get(topic), ms));
+        keepOldRecords(oldestMs, inEffect);
         int restored = state.groups(groups.idleFrom(starts, notes), ends);
         if (restored < groups.idle().size()) {
             notes.accept("Some groups lack offsets, and may skip records. Before you start them, restore with --only"
@@ -451,7 +451,8 @@ public final class Restore {
         defaults.keySet().retainAll(CarriedSettings.OF_RECORDS);
         defaults.forEach((key, here) -> {
             String there = target.topic.inherited().getOrDefault(key, here);
-            if (!there.equals(here) && !target.wanted.configs().containsKey(key)) kept.put(key, there);
+            if (there.equals(here) || target.wanted.configs().containsKey(key)) return;
+            if (!CarriedSettings.isSaferDefault(key, there, here)) kept.put(key, there);
         });
         return kept;
     }
@@ -460,12 +461,19 @@ public final class Restore {
         return CarriedSettings.replicationFactor(admin.topics().find(target.wanted.name()));
     }
 
-    /// Records keep their timestamps, so retention may delete them minutes after they are back.
-    private void warnOfRetention(String topic, Map<String, String> configs, long oldestMs) {
-        long retentionMs = Long.parseLong(configs.get("retention.ms").strip());
-        boolean deletes = configs.get("cleanup.policy").contains("delete") && retentionMs >= 0;
-        if (!deletes || admin.wallMs() - oldestMs <= retentionMs) return;
-        notes.accept("Topic " + topic + " has records that are older than its retention, and brokers will delete them."
-                + " To keep them, restore it with -c retention.ms=-1.");
+    /// Records keep their timestamps, so retention could delete them minutes after they are back. It counts from now in
+    /// the topics whose oldest record has less than half of its time left. Until the [#MARK] goes, nothing expires.
+    private void keepOldRecords(Map<String, Long> oldestMs, Map<String, Map<String, String>> inEffect) {
+        long nowMs = admin.wallMs();
+        var changes = new TreeMap<String, Map<String, String>>();
+        oldestMs.forEach((topic, ms) -> {
+            long retentionMs = Long.parseLong(inEffect.get(topic).get("retention.ms").strip());
+            boolean deletes = inEffect.get(topic).get("cleanup.policy").contains("delete") && retentionMs >= 0;
+            if (!deletes || nowMs - ms <= retentionMs / 2) return;
+            changes.put(topic, Map.of(TopicState.RETENTION_FROM, Long.toString(nowMs)));
+            notes.accept("Topic " + topic + " has old records, so its retention counts from now. Its setting "
+                    + TopicState.RETENTION_FROM + " says so.");
+        });
+        orders.alter(changes, false);
     }
 }

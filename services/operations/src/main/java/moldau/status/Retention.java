@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminConfigs;
@@ -13,12 +14,13 @@ import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.AdminLogDirs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.Errors;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.DescribeLogDirsResponse;
 
-/// Estimates when retention may delete a consumer's oldest unread record. That is exact for retention by time. For
-/// retention by size, it assumes that the write rate since that record continues. Only whole segments are deleted, so
-/// the deletion may come later.
+/// Estimates when retention may delete a consumer's oldest unread record. For retention by size, it assumes that the
+/// write rate since that record continues. The deletion may come later: only whole segments are deleted, and a
+/// retention that nobody has set counts from the arrival too, and waits while the disk has room.
 public final class Retention {
     /// Means that retention deletes nothing, or that the topic's retention is not known.
     static final long NEVER = -1;
@@ -28,8 +30,9 @@ public final class Retention {
 
     /// @param ms the effective `retention.ms`; -1 for no limit
     /// @param bytes the effective `retention.bytes`; -1 for no limit
-    public record Rule(long ms, long bytes) {
-        static final Rule NONE = new Rule(-1, -1);
+    /// @param fromWallMs no record counts as older than this; 0 unless a restore has kept old records
+    public record Rule(long ms, long bytes, long fromWallMs) {
+        static final Rule NONE = new Rule(-1, -1, 0);
 
         public static Rule of(List<DescribeConfigsResponse.Config> configs) {
             var texts = new HashMap<String, String>();
@@ -40,7 +43,13 @@ public final class Retention {
         public static Rule of(Map<String, String> texts) {
             if (!texts.getOrDefault("cleanup.policy", "").contains("delete")) return NONE;
             return new Rule(Long.parseLong(texts.getOrDefault("retention.ms", "-1").strip()),
-                    Long.parseLong(texts.getOrDefault("retention.bytes", "-1").strip()));
+                    Long.parseLong(texts.getOrDefault("retention.bytes", "-1").strip()),
+                    texts.get(TopicState.RETENTION_FROM) instanceof String from ? Long.parseLong(from.strip()) : 0);
+        }
+
+        /// The age by which retention judges a record that has this age by its timestamp.
+        long countedMs(long ageMs, long wallMs) {
+            return Math.min(ageMs, wallMs - fromWallMs);
         }
     }
 
@@ -86,7 +95,8 @@ public final class Retention {
     /// Returns the topics' retention settings, or none if a topic is unknown or the caller is not authorized.
     private static Map<String, List<DescribeConfigsResponse.Config>> configs(ClusterAdmin admin, List<String> topics) {
         try {
-            return admin.configs().ofEach(AdminConfigs.TOPIC, topics, KEYS);
+            return admin.configs().ofEach(AdminConfigs.TOPIC, topics,
+                    Stream.concat(KEYS.stream(), Stream.of(TopicState.RETENTION_FROM)).toList());
         } catch (Refused e) {
             if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED || e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 return Map.of();
@@ -102,7 +112,8 @@ public final class Retention {
     synchronized long leftMs(TopicPartition partition, long offset, long end, long behindMs) {
         Rule rule = rules.getOrDefault(partition.topic(), Rule.NONE);
         if (behindMs <= 0 || offset >= end) return NEVER;
-        long left = rule.ms < 0 ? Long.MAX_VALUE : Math.max(0, rule.ms - behindMs);
+        long left = rule.ms < 0 ? Long.MAX_VALUE
+                : Math.max(0, rule.ms - Math.max(0, rule.countedMs(behindMs, System.currentTimeMillis())));
         Long start = starts.get(partition);
         Long size = sizes.get(partition);
         if (rule.bytes >= 0 && start != null && size != null && end > start) {

@@ -33,6 +33,7 @@ final class TopicFeed implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     /// A broker may hear of a new leader epoch a moment after the table has read a record of it.
     private static final long EPOCH_WAIT_MS = 5_000;
+    /// For a topic whose settings cannot be read. It is Apache Kafka's default, which is shorter than ours.
     private static final long DEFAULT_TOMBSTONE_MS = Duration.ofDays(1).toMillis();
     private static final byte READ_COMMITTED = 1;
 

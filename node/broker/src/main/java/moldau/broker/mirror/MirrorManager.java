@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import moldau.base.Guard;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
-import moldau.broker.config.TierStoreSettings;
 import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Shard;
 import moldau.state.cluster.ConfigResource;
@@ -66,8 +65,7 @@ final class MirrorManager {
         this.shard = shard;
         this.guard = guard;
         this.connector = connector;
-        this.topics = new TopicCopier(target, shard.clock(),
-                TierStoreSettings.place(node) != TierStoreSettings.Place.NOWHERE);
+        this.topics = new TopicCopier(target, shard.clock(), node);
         this.groups = new GroupCopier(target, shard.clock());
         this.access = new AccessCopier(target, node.get(AccessSettings.AUTHORIZER_CLASS_NAME));
         this.promotion = new Promotion(target, groups, shard.clock());

@@ -11,12 +11,14 @@ import moldau.base.Printable;
 import moldau.broker.config.TopicSettings;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.DefaultRetention;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
 
 /// The settings of one topic at the source, and which of them its copy gets.
 public final class SourceSettings {
-    /// These are copied even where they are defaults of the source.
+    private static final String RETENTION = "retention.ms";
+    /// These are copied even where they are defaults of the source, except for a retention that neither side has set.
     private static final List<String> ALWAYS = CarriedSettings.OF_RECORDS;
     private static final String BEFORE = "message.timestamp.before.max.ms";
     private static final String AFTER = "message.timestamp.after.max.ms";
@@ -27,7 +29,8 @@ public final class SourceSettings {
     /// `min.insync.replicas`, belong to the cluster.
     private static final List<String> IF_SET = List.of("compression.type", "compression.gzip.level",
             "compression.lz4.level", "compression.zstd.level", "segment.bytes", "segment.ms", "segment.jitter.ms",
-            "min.cleanable.dirty.ratio", BEFORE, AFTER, "max.decompressed.message.bytes", "moldau.schema.required");
+            "min.cleanable.dirty.ratio", BEFORE, AFTER, "max.decompressed.message.bytes", "moldau.schema.required",
+            TopicState.RETENTION_FROM);
     private static final List<String> FOLLOWED = Stream.concat(ALWAYS.stream(), IF_SET.stream()).toList();
     /// These are copied when a topic is created, if this cluster has remote storage.
     private static final List<String> TIERED = List.of(
@@ -38,9 +41,16 @@ public final class SourceSettings {
 
     private final String topic;
     private final SortedMap<String, String> theirs = new TreeMap<>();
+    private final Here here;
 
-    public SourceSettings(String topic, List<DescribeConfigsResponse.Config> described) {
+    /// What the brokers that get the copy offer.
+    ///
+    /// @param hasDefaultRetention whether nobody has set their time of retention
+    public record Here(boolean hasRemoteStorage, boolean hasDefaultRetention) {}
+
+    public SourceSettings(String topic, List<DescribeConfigsResponse.Config> described, Here here) {
         this.topic = topic;
+        this.here = here;
         for (DescribeConfigsResponse.Config each : described) {
             boolean counts = ALWAYS.contains(each.name()) || TopicState.isStored(each);
             if (counts && each.value() != null) theirs.put(each.name(), each.value());
@@ -56,7 +66,11 @@ public final class SourceSettings {
             if (value != null && (theirs.containsKey(key) || !isDefault(key, value))) theirs.put(key, value);
         }
         // Old releases took any negative time for no limit. Without the setting, the copy would delete its records.
-        theirs.computeIfPresent("retention.ms", (_, value) -> value.startsWith("-") ? "-1" : value);
+        theirs.computeIfPresent(RETENTION, (_, value) -> value.startsWith("-") ? "-1" : value);
+        // As a setting of the copy, the same week would delete records that the source keeps, and wait for no group.
+        if (here.hasDefaultRetention && described.stream().anyMatch(DefaultRetention::seemsToBe)) {
+            theirs.remove(RETENTION);
+        }
     }
 
     /// Whether a topic has this value unless something sets another.
@@ -75,12 +89,12 @@ public final class SourceSettings {
     }
 
     /// Returns what must be set here, on a topic that may not exist yet. A null value removes the setting.
-    public SortedMap<String, String> changes(LocalTopics local, boolean hasRemoteStorage) {
+    public SortedMap<String, String> changes(LocalTopics local) {
         var changes = new TreeMap<String, String>();
         for (String key : FOLLOWED) {
             if (!Objects.equals(accepted(key), local.setting(topic, key))) changes.put(key, accepted(key));
         }
-        if (hasRemoteStorage && local.outline(topic) == null) {
+        if (here.hasRemoteStorage && local.outline(topic) == null) {
             for (String key : TIERED) if (theirs.containsKey(key)) changes.put(key, theirs.get(key));
         }
         if (topic.equals(ConditionalBatch.TOPIC)) {

@@ -7,10 +7,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import moldau.base.Clock;
+import moldau.base.settings.Settings;
+import moldau.broker.config.TierStoreSettings;
+import moldau.broker.config.TopicDefaults;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.FittedTopics;
 import moldau.wire.Errors;
+import moldau.wire.inventory.DefaultRetention;
 import moldau.wire.inventory.SafeReplication;
 import moldau.wire.message.CreatePartitionsRequest;
 import moldau.wire.message.CreatePartitionsResponse;
@@ -31,14 +35,15 @@ final class TopicCopier {
 
     private final TargetCluster target;
     private final Clock clock;
-    private final boolean hasRemoteStorage;
+    private final Settings node;
     /// The settings that each topic has at the source and not here, as of the last time that they were read.
     private final Map<String, List<String>> uncopied = new TreeMap<>();
 
-    TopicCopier(TargetCluster target, Clock clock, boolean hasRemoteStorage) {
+    /// @param node this broker's own settings
+    TopicCopier(TargetCluster target, Clock clock, Settings node) {
         this.target = target;
         this.clock = clock;
-        this.hasRemoteStorage = hasRemoteStorage;
+        this.node = node;
     }
 
     /// Returns the topics of the source that belong to the mirror, whether or not they exist here.
@@ -101,11 +106,21 @@ final class TopicCopier {
                 }), notes::problem)));
     }
 
+    private SourceSettings.Here here() {
+        boolean isSet = TopicDefaults.hasRetention(node) || setsRetention(ConfigResource.ALL_BROKERS)
+                || target.brokers().stream().map(ConfigResource::broker).anyMatch(this::setsRetention);
+        return new SourceSettings.Here(TierStoreSettings.place(node) != TierStoreSettings.Place.NOWHERE, !isSet);
+    }
+
+    private boolean setsRetention(ConfigResource brokers) {
+        return DefaultRetention.OF_NODES.stream().anyMatch(target.image().config(brokers)::has);
+    }
+
     private CompletableFuture<Void> follow(MirrorDefinition mirror, SourceCluster source, SourceCluster.Topic topic,
             List<DescribeConfigsResponse.Config> described) {
         source.mayRunMoldau = SourceSettings.areOfMoldau(described);
-        var theirs = new SourceSettings(topic.name(), described);
-        Map<String, String> changes = theirs.changes(target, hasRemoteStorage);
+        var theirs = new SourceSettings(topic.name(), described, here());
+        Map<String, String> changes = theirs.changes(target);
         uncopied.put(topic.name(), theirs.uncopied(target, changes));
         if (target.image().topic(topic.name()) == null) return create(mirror, source, topic, changes);
         TopicMirror here = target.mirrorOf(topic.name());

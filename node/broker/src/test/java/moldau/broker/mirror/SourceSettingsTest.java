@@ -2,9 +2,12 @@ package moldau.broker.mirror;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Map;
 import moldau.wire.message.DescribeConfigsResponse;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SourceSettingsTest {
     private static final String BEFORE = "message.timestamp.before.max.ms";
@@ -14,8 +17,19 @@ class SourceSettingsTest {
 
     private static Map<String, String> carried(Map<String, String> inherited) {
         return new SourceSettings("orders", inherited.entrySet().stream().map(each ->
-                DescribeConfigsResponse.Config.DEFAULT.withName(each.getKey()).withValue(each.getValue())).toList())
-                .all();
+                DescribeConfigsResponse.Config.DEFAULT.withName(each.getKey()).withValue(each.getValue())).toList(),
+                new SourceSettings.Here(false, true)).all();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"604800000,5,true,", "604800000,5,false,604800000", "604800000,1,true,604800000", "1000,5,true,1000"})
+    void onlyARetentionThatNeitherClusterHasSetStaysUnset(String ms, byte source, boolean isDefault, String expected) {
+        var retention = DescribeConfigsResponse.Config.DEFAULT.withName("retention.ms").withValue(ms)
+                .withConfigSource(source);
+
+        var theirs = new SourceSettings("orders", List.of(retention), new SourceSettings.Here(false, isDefault));
+
+        assertEquals(expected, theirs.all().get("retention.ms"));
     }
 
     @Test

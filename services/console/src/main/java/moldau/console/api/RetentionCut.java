@@ -16,6 +16,7 @@ import moldau.status.GroupView;
 import moldau.status.ReplicaCensus;
 import moldau.status.Retention;
 import moldau.wire.Errors;
+import moldau.wire.inventory.DefaultRetention;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 
 /// Estimates what retention would delete right after a change of settings. It is an upper bound, because logs delete
@@ -55,7 +56,12 @@ final class RetentionCut {
             return;
         }
         Retention.Rule after = Retention.Rule.of(values);
-        if (isLess(after.ms(), before.ms()) || isLess(after.bytes(), before.bytes())) rules.put(topic, after);
+        // A retention that nobody has set may have kept records of any age.
+        boolean endsDefault = changes.containsKey("retention.ms") && after.ms() >= 0
+                && configs.stream().anyMatch(DefaultRetention::seemsToBe);
+        boolean isLowered = isLess(after.ms(), before.ms()) || isLess(after.bytes(), before.bytes())
+                || after.fromWallMs() < before.fromWallMs();
+        if (endsDefault || isLowered) rules.put(topic, after);
         isTiered.put(topic, Boolean.parseBoolean(values.get(TIERED)));
     }
 
@@ -75,8 +81,9 @@ final class RetentionCut {
         Map<TopicPartition, Long> ends = admin.offsets().at(led, AdminOffsets.LATEST);
         var times = new HashMap<TopicPartition, Long>();
         for (TopicPartition each : led) {
-            long ms = rules.get(each.topic()).ms();
-            if (ms >= 0) times.put(each, Math.max(0, System.currentTimeMillis() - ms));
+            Retention.Rule rule = rules.get(each.topic());
+            long keptFromMs = Math.max(0, System.currentTimeMillis() - rule.ms());
+            if (rule.ms() >= 0 && keptFromMs >= rule.fromWallMs()) times.put(each, keptFromMs);
         }
         Map<TopicPartition, ListedOffset> young = admin.offsets().at(times);
         Map<TopicPartition, Map<Integer, Long>> sizes = sizes(Set.copyOf(led));

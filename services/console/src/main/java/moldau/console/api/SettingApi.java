@@ -16,6 +16,7 @@ import moldau.http.JsonBody;
 import moldau.http.Routes;
 import moldau.status.Retention;
 import moldau.wire.Errors;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.message.MetadataResponse;
 
@@ -55,7 +56,7 @@ final class SettingApi {
         Map<String, String> set = given.texts("set");
         if (!given.flag("dry")) {
             changed.run();
-        } else if (Retention.KEYS.stream().anyMatch(set::containsKey)) {
+        } else if (Retention.KEYS.stream().anyMatch(set::containsKey) || set.containsKey(TopicState.RETENTION_FROM)) {
             List<Config> configs = admin.configs().of(AdminConfigs.TOPIC, topic, null);
             var changes = new HashMap<String, String>();
             for (Config each : configs) {

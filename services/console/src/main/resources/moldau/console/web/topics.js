@@ -272,14 +272,17 @@ function create() {
     ['1', '1 (lost if its disk fails)'],
   );
   const keep = pick(
+    ['default', 'broker default'],
     ['604800000', '7 days'],
     ['2592000000', '30 days'],
     ['-1', 'For ever'],
     ['compact', 'Compacted: the last record per key'],
   );
   const text = () => called.firstChild.value;
-  const settings = () =>
-    keep.value === 'compact' ? { 'cleanup.policy': 'compact' } : { 'retention.ms': keep.value };
+  const settings = () => {
+    if (keep.value === 'default') return {};
+    return keep.value === 'compact' ? { 'cleanup.policy': 'compact' } : { 'retention.ms': keep.value };
+  };
   const wrongName = () => {
     const t = text();
     if (!t) return '';
@@ -291,17 +294,9 @@ function create() {
     return alike ? `The name collides with ${alike.name}, because metric names treat dots as underscores.` : null;
   };
   const shell = () => {
-    const config = Object.entries(settings()).map(([key, value]) => `${key}=${value}`);
+    const config = Object.entries(settings()).flatMap(([key, value]) => ['-c', `${key}=${value}`]);
     const replicas = copies.value === '-1' ? [] : ['-r', copies.value];
-    return moldau(
-      'topic create',
-      text() || 'NAME',
-      '-p',
-      split.firstChild.value,
-      ...replicas,
-      '-c',
-      ...config,
-    );
+    return moldau('topic create', text() || 'NAME', '-p', split.firstChild.value, ...replicas, ...config);
   };
   const done = async () => {
     const body = {

@@ -36,6 +36,7 @@ import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.ConfigOp;
 import moldau.client.engine.admin.TopicSpec;
@@ -44,6 +45,7 @@ import moldau.trials.backup.Site.Said;
 import moldau.trials.tier.S3Server;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.WriteTxnMarkersRequest;
@@ -320,6 +322,46 @@ class BackupTest {
         assertEquals(0, restore("lasting").exit());
 
         assertEquals("-1", retention("lasting-back"));
+    }
+
+    @Test
+    void oldRecordsOutliveTheirRestore() {
+        site.run("topic", "create", "aged", "--retention", "forever");
+        try (Producer producer = Producer.open(site.client(Map.of()))) {
+            producer.send(Site.event("aged", 0, 1_000, "old", "old")).join();
+        }
+        backUp("aged");
+
+        assertEquals(0, restore("aged", "-c", "retention.ms=86400000").exit());
+
+        awaitCheckOfRetention("aged-witness");
+        assertEquals(List.of("0 old"), site.values("aged-back"));
+        assertTrue(site.admin.configs().of(AdminConfigs.TOPIC, "aged-back", null).stream()
+                .anyMatch(each -> each.name().equals(TopicState.RETENTION_FROM) && TopicState.isApart(each)));
+        site.run("topic", "alter", "aged-back", "--unset", TopicState.RETENTION_FROM);
+        Site.await("retention", () -> site.values("aged-back").isEmpty());
+    }
+
+    @Test
+    void anImportOfOldRecordsStaysUnlessARetentionIsSet() throws IOException {
+        site.run("topic", "create", "history");
+        Path file = Files.writeString(backups.resolve("old.jsonl"), "{\"value\":1,\"timestamp\":1000}\n");
+
+        site.run("produce", "history", "--json", file);
+
+        awaitCheckOfRetention("history-witness");
+        assertEquals(1, site.values("history").size());
+    }
+
+    /// The partitions of the new topic lie on all event loops, and lose their old records at the next check.
+    private static void awaitCheckOfRetention(String topic) {
+        site.run("topic", "create", topic, "-p", "4", "--retention", "1d");
+        try (Producer producer = Producer.open(site.client(Map.of()))) {
+            for (int i = 0; i < 4; i++) producer.send(Site.event(topic, i, 1_000, "old", "old")).join();
+        }
+        Site.await("a check of retention", () -> site.admin.offsets()
+                .at(site.admin.topics().partitions(topic), AdminOffsets.EARLIEST).values().stream()
+                .allMatch(start -> start == 1));
     }
 
     private static void setDefaultRetention(byte operation, String value) {

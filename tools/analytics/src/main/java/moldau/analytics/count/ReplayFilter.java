@@ -11,7 +11,7 @@ import moldau.streams.state.Stores;
 /// Drops the records of a partition that the stores have already counted.
 ///
 /// Transactions keep the stores and the group's offsets in step, but brokers delete those offsets when the program has
-/// been stopped for `offsets.retention.minutes`, a week by default. The stores stay, and the topic is then read again
+/// been stopped for so long that its offsets have expired. The stores stay, and the topic is then read again
 /// from its beginning. So each task also keeps its position in a store.
 final class ReplayFilter<K, V> implements FixedKeyProcessor<K, V, V> {
     private static final String LAST_OFFSET = "offset";

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 
 /// The part of a [MirrorPlan] that names the settings of brokers in which applications would notice the move. It
@@ -68,6 +69,7 @@ record BrokerSettingsPlan(PlanFindings found) {
         if (there.isSensitive()) return Optional.of(key + " (the source hides its value)");
         boolean isUnused = there.configSource() == BUILT_IN && (here == null || there.value() == null && !isSetHere);
         if (isUnused || text(there).equals(text(here))) return Optional.empty();
+        if (CarriedSettings.isSaferDefault(key, text(there), text(here))) return Optional.empty();
         return Optional.of(key + '=' + text(there) + " (" + text(here) + " here)");
     }
 

@@ -22,6 +22,7 @@ import moldau.registry.rest.SchemaImport;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.DefaultRetention;
 import moldau.wire.inventory.SafeReplication;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.Api;
@@ -51,6 +52,7 @@ final class MirrorPlan {
     /// The configs of one target broker, loaded lazily.
     private Map<String, String> broker;
     private int brokerCount;
+    private boolean hasDefaultRetention;
 
     private MirrorPlan(ClusterAdmin source, ClusterAdmin target, MirrorDefinition mirror, ClusterTopics local) {
         this.source = source;
@@ -140,6 +142,7 @@ final class MirrorPlan {
                     .mapToInt(MetadataResponse.Broker::nodeId).min().orElseThrow(() -> new Unreachable("no broker"));
             List<DescribeConfigsResponse.Config> described = target.configs().of(AdminConfigs.BROKER,
                     Integer.toString(id), null);
+            hasDefaultRetention = DefaultRetention.holdsOn(described);
             broker = new HashMap<>();
             described.stream().filter(it -> it.value() != null).forEach(it -> broker.put(it.name(), it.value()));
         }
@@ -167,6 +170,7 @@ final class MirrorPlan {
     private void follow(List<TopicChoice.Offer> topics) {
         var described = ClusterTopics.describe(source, topics.stream().map(TopicChoice.Offer::name).toList());
         boolean hasRemoteStorage = Boolean.parseBoolean(brokerSetting("remote.log.storage.system.enable"));
+        var here = new SourceSettings.Here(hasRemoteStorage, hasDefaultRetention);
         var uncopied = new TreeMap<String, List<String>>();
         for (TopicChoice.Offer each : topics) {
             String name = each.name();
@@ -175,8 +179,8 @@ final class MirrorPlan {
                 found.notes.problem("the source refuses the settings of " + name + ", which take DescribeConfigs");
                 continue;
             }
-            var theirs = new SourceSettings(name, described.get(name));
-            Map<String, String> changes = theirs.changes(local, hasRemoteStorage);
+            var theirs = new SourceSettings(name, described.get(name), here);
+            Map<String, String> changes = theirs.changes(local);
             uncopied.put(name, theirs.uncopied(local, changes));
             if (local.outline(name) == null) create(each, changes);
             else if (local.mirrorOf(name) != null || continues(name, theirs)) alter(each, changes);

@@ -32,7 +32,7 @@ import moldau.wire.message.DescribeConfigsResponse.Config;
 final class InheritedSettings {
     private static final Pattern COPIED = Pattern.compile("(remote|rsm\\.config|rlmm\\.config|log|compression|group"
             + "|offsets?|share|transaction|transactional|errors)\\..*"
-            + "|moldau\\.(audit|backup|balance|warnings|topic\\.undelete)(\\..*)?"
+            + "|moldau\\.(audit|backup|balance|warnings|group\\.initial|topic\\.undelete)(\\..*)?"
             + "|follower\\.fetch\\..*|replica\\.(fetch|lag)\\..*|(max\\.decompressed\\.message|message\\.max)\\.bytes"
             + "|num\\.partitions|producer\\.id\\.expiration\\.ms|moldau\\.durability"
             + "|min\\.insync\\.replicas|default\\.replication\\.factor"

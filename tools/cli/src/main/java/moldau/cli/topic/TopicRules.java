@@ -11,6 +11,8 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Event;
 import moldau.client.Refused;
 import moldau.client.engine.admin.AdminConfigs;
+import moldau.wire.inventory.DefaultRetention;
+import moldau.wire.inventory.TopicState;
 
 /// What the settings of a topic and of its producer demand of each record. An import checks all its records against
 /// them first, because brokers would refuse a record only after they have taken the ones before it.
@@ -40,7 +42,8 @@ final class TopicRules {
         var settings = new HashMap<String, String>();
         try {
             cluster.admin().configs().of(AdminConfigs.TOPIC, topic,
-                    List.of(POLICY, RETENTION, TIMESTAMP_TYPE, AFTER_MAX, BEFORE_MAX, MESSAGE_SIZE))
+                    List.of(POLICY, RETENTION, TIMESTAMP_TYPE, AFTER_MAX, BEFORE_MAX, MESSAGE_SIZE,
+                            DefaultRetention.KEY, TopicState.RETENTION_FROM))
                     .forEach(each -> settings.put(each.name(), each.value()));
         } catch (Refused e) {
             notice.accept("the rows are not checked against the topic's retention and limits, because its settings"
@@ -80,7 +83,10 @@ final class TopicRules {
     }
 
     boolean isExpired(long timestampMs) {
-        return keepsTimestamps() && hasPolicy("delete") && exceeds(nowMs - timestampMs, RETENTION);
+        boolean countsFromArrival = Boolean.parseBoolean(settings.get(DefaultRetention.KEY)) && !hasPolicy("compact");
+        long fromMs = settings.get(TopicState.RETENTION_FROM) instanceof String ms ? Long.parseLong(ms) : timestampMs;
+        return keepsTimestamps() && hasPolicy("delete") && !countsFromArrival
+                && exceeds(nowMs - Math.max(timestampMs, fromMs), RETENTION);
     }
 
     String expiry(long timestampMs) {
