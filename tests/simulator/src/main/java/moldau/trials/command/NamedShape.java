@@ -40,6 +40,8 @@ enum NamedShape {
     TWINS(4, null),
     /// It has an operator and no faults, and so no [Plan].
     PLANNED(8, null),
+    /// It tells a story of its own, and so has no [Plan].
+    READERS(4, null),
     WILD(3, seed -> Shape.focused(Focus.WILD, seed)),
     OLD(8, seed -> Shape.focused(Focus.OLD, seed)),
     UNCLEAN(3, seed -> Shape.focused(Focus.UNCLEAN, seed)),
@@ -74,8 +76,8 @@ enum NamedShape {
         return cluster != null;
     }
 
-    boolean usesTwinCluster() {
-        return this == TWINS || this == PLANNED;
+    boolean isStory() {
+        return this == TWINS || this == PLANNED || this == READERS;
     }
 
     Plan plan(long seed) {

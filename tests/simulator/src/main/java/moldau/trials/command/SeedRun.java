@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.trials.mirroring.MirrorTrial;
 import moldau.trials.past.ClusterPast;
+import moldau.trials.readers.ReadersTrial;
 import moldau.trials.simulation.Fault;
 import moldau.trials.simulation.Plan;
 import moldau.trials.simulation.Report;
@@ -91,8 +92,9 @@ record SeedRun(long seed, NamedShape shape, Options options) {
 
     Result run() {
         if (shape.hasPlan()) return Result.of(Simulation.run(plan()));
-        if (shape.usesTwinCluster()) {
-            TwinTrial.Comparison it = shape == NamedShape.TWINS ? TwinTrial.run(seed) : PlannedTrial.run(seed);
+        if (shape.isStory()) {
+            TwinTrial.Comparison it = shape == NamedShape.TWINS ? TwinTrial.run(seed)
+                    : shape == NamedShape.PLANNED ? PlannedTrial.run(seed) : ReadersTrial.run(seed);
             return new Result(it.invariant(), it.what(), it.nanos(), it.events(), it.fingerprint(), it.reached(), null);
         }
         MirrorTrial.Outcome outcome = runMirroring();

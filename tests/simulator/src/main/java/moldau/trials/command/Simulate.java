@@ -108,7 +108,7 @@ public final class Simulate {
     private int repeat() {
         SeedRun run = seed();
         System.out.println("shape " + run.shape());
-        if (run.shape().usesTwinCluster()) return repeatTwins(run);
+        if (run.shape().isStory()) return repeatStory(run);
         if (!run.shape().hasPlan()) return repeatMirroring(run);
         Plan plan = run.plan();
         if (options.has("until")) {
@@ -120,7 +120,7 @@ public final class Simulate {
         return report.held() ? 0 : 1;
     }
 
-    private static int repeatTwins(SeedRun run) {
+    private static int repeatStory(SeedRun run) {
         SeedRun.Result result = run.run();
         System.out.printf("seed 0x%x  %s%n", run.seed(),
                 result.held() ? "held" : result.invariant() + ": " + result.what());

@@ -1,0 +1,44 @@
+package moldau.trials.readers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Map;
+import java.util.stream.LongStream;
+import moldau.broker.logging.LogLevels;
+import moldau.broker.logging.LogProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("long")
+class ReadersTrialTest {
+    private static final int SEEDS = 6;
+    private static final int SEARCHED_SEEDS = 40;
+
+    @BeforeAll
+    static void silence() {
+        LogProvider.install();
+        LogLevels.ofProcess().silence();
+    }
+
+    @Test
+    void groupsAndQueuesMissNothingWithDefaultSettings() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            assertEquals("", ReadersTrial.run(seed).what(), "./moldau simulate run " + seed + " --shape readers");
+        }
+    }
+
+    /// Each of these settings brings one of Apache Kafka's behaviors back, or keeps everything.
+    @ParameterizedTest
+    @CsvSource({"moldau.group.initial.offsets.enable,false,I130", "offsets.retention.minutes,10080,I130",
+        "log.retention.hours,168,I131", "log.retention.hours,-1,I132"})
+    void withoutOneOfTheDefaultsASeedFails(String key, String value, String invariant) {
+        String broken = LongStream.range(0, SEARCHED_SEEDS)
+                .mapToObj(seed -> ReadersTrial.run(seed, Map.of(key, value)).invariant())
+                .filter(each -> !each.isEmpty()).findFirst().orElse("none");
+
+        assertEquals(invariant, broken);
+    }
+}
