@@ -1,6 +1,7 @@
 package moldau.trials.readers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -30,15 +31,16 @@ class ReadersTrialTest {
         }
     }
 
-    /// Each of these settings brings one of Apache Kafka's behaviors back, or keeps everything.
+    /// Each of these settings brings one of Apache Kafka's behaviors back, or keeps everything. A group whose offsets
+    /// have expired skips records, and retention does not wait for it either.
     @ParameterizedTest
-    @CsvSource({"moldau.group.initial.offsets.enable,false,I130", "offsets.retention.minutes,10080,I130",
+    @CsvSource({"moldau.group.initial.offsets.enable,false,I130", "offsets.retention.minutes,10080,I13[01]",
         "log.retention.hours,168,I131", "log.retention.hours,-1,I132"})
     void withoutOneOfTheDefaultsASeedFails(String key, String value, String invariant) {
         String broken = LongStream.range(0, SEARCHED_SEEDS)
                 .mapToObj(seed -> ReadersTrial.run(seed, Map.of(key, value)).invariant())
                 .filter(each -> !each.isEmpty()).findFirst().orElse("none");
 
-        assertEquals(invariant, broken);
+        assertTrue(broken.matches(invariant), broken);
     }
 }
