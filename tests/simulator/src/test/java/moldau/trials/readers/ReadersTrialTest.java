@@ -34,6 +34,7 @@ class ReadersTrialTest {
     /// Each of these settings brings one of Apache Kafka's behaviors back, or keeps everything. A group whose offsets
     /// have expired skips records, and retention does not wait for it either.
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"moldau.group.initial.offsets.enable,false,I130", "offsets.retention.minutes,10080,I13[01]",
         "log.retention.hours,168,I131", "log.retention.hours,-1,I132"})
     void withoutOneOfTheDefaultsASeedFails(String key, String value, String invariant) {
