@@ -29,6 +29,8 @@ record Fact(String key, String type, String preset, String valid, String importa
 
     /// The defaults that differ from Kafka's on purpose.
     static final Map<String, String> SAFER_DEFAULTS = Map.of(
+            "delete.retention.ms", "604800000",
+            "log.cleaner.delete.retention.ms", "604800000",
             "errors.deadletterqueue.auto.create.topics.enable", "true",
             "errors.deadletterqueue.copy.record.enable", "true",
             "share.auto.offset.reset", "earliest",
