@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import moldau.base.LogDir;
 import moldau.base.Loops;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
@@ -77,8 +79,16 @@ class ManyLoopsTest {
     private static void measure(TwoDiskCluster cluster, Effort effort, String phase, Runnable load) {
         long before = cluster.disk(1, A).syncs() + cluster.disk(1, B).syncs();
         cluster.host(1).life().takeLongestLane();
+        // One loop renews these marks by the clock, so a short phase has them or not by chance.
+        var marks = new AtomicLong();
+        for (LogDir each : List.of(A, B)) {
+            cluster.disk(1, each).ills().failsSync(file -> {
+                if (file.name().equals("moldau-last-use")) marks.incrementAndGet();
+                return false;
+            });
+        }
         load.run();
-        effort.syncs.put(phase, cluster.disk(1, A).syncs() + cluster.disk(1, B).syncs() - before);
+        effort.syncs.put(phase, cluster.disk(1, A).syncs() + cluster.disk(1, B).syncs() - before - marks.get());
         effort.longestLanes.put(phase, cluster.host(1).life().takeLongestLane());
     }
 
