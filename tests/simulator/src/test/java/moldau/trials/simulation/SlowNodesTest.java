@@ -43,7 +43,7 @@ class SlowNodesTest {
     private static final short BY_NAME = 12;
     private static final Disguise SLOW_FAILOVER = () -> Map.of("moldau.fast.failover", "false");
 
-    private final Universe universe = new Universe(3, Weather.CALM);
+    private final Universe universe = new Universe(4, Weather.CALM);
     private final Fabric fabric = universe.fabric();
     private Stage stage;
     private Cluster cluster;
