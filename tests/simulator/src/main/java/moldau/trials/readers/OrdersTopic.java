@@ -12,7 +12,6 @@ import moldau.base.settings.Settings;
 import moldau.base.sim.Universe;
 import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
-import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -21,8 +20,6 @@ import moldau.wire.batch.Head;
 import moldau.wire.message.CreatePartitionsRequest;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.DeleteTopicsRequest;
-import moldau.wire.message.IncrementalAlterConfigsRequest;
-import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.ProduceRequest;
@@ -106,13 +103,6 @@ final class OrdersTopic {
             topic = cluster.image().topic(NAME);
             return (topic == null ? 0 : topic.partitionCount()) == partitions;
         });
-    }
-
-    void configureGroup(String group, String key, String value) {
-        var resource = new IncrementalAlterConfigsRequest.Resource(ConfigResource.GROUP, group,
-                List.of(new IncrementalAlterConfigsRequest.Config(key, (byte) 0, value)));
-        insist(cluster::anyBroker, IncrementalAlterConfigsRequest.DEFAULT.withResources(List.of(resource)),
-                answer -> ((IncrementalAlterConfigsResponse) answer).responses().getFirst().errorCode() == Errors.NONE);
     }
 
     /// Writes one numbered record, perhaps more than once.

@@ -90,7 +90,6 @@ public final class ReadersTrial {
 
     private void tell() {
         awaitWholeCluster();
-        topic.configureGroup(Kind.QUEUE.group(), "share.auto.offset.reset", "earliest");
         topic.create(1 + chance.below(2));
         readers.forEach(OrdersReader::start);
         awaitPositions();

@@ -113,6 +113,8 @@ public final class CommittedOffsetLookup {
                 if (!Errors.retriable(error)) refusal = new Refused(error, each.partition.toString(), null);
             } else if (row.committedOffset() >= 0) {
                 each.seek(row.committedOffset(), row.committedLeaderEpoch());
+                // The offset counts the records of this topic, and means nothing in a successor of the same name.
+                each.fetched();
                 resumed.put(each.partition, row.committedOffset());
             } else if (fetcher.hasDefaultReset()) {
                 unread.add(each);
