@@ -226,10 +226,11 @@ public final class SlowBrokers {
         return removableFollowers.contains(broker) && slowness.isDegraded(nowMs) && healthyMs <= Slowness.DEBT_MS_MAX;
     }
 
-    /// Whether this broker's writes have been late for a while at all followers, for whatever reason. The complaint of
-    /// another leader then shows an overload, and not that this one would do better.
+    /// Whether this broker's writes have been late for a while at all followers, for whatever reason, or it is half
+    /// way to a [#complaint] of its own. The complaint of another leader then shows an overload, and not that this one
+    /// would do better.
     public synchronized boolean isStrained(long nowMs) {
-        return load.isDegraded(nowMs);
+        return load.isDegraded(nowMs) || serving.isDegraded(nowMs) || slowness(limits.self()).isDegraded(nowMs);
     }
 
     /// @return null if this broker is not slow as a leader

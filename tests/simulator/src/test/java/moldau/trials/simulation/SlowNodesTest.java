@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import moldau.base.metrics.Reading;
 import moldau.base.sim.Fabric;
 import moldau.base.sim.SimHost;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What partition leaders do about slow followers, and when they are slow or cut off themselves. One controller and
@@ -43,8 +45,8 @@ class SlowNodesTest {
     private static final short BY_NAME = 12;
     private static final Disguise SLOW_FAILOVER = () -> Map.of("moldau.fast.failover", "false");
 
-    private final Universe universe = new Universe(4, Weather.CALM);
-    private final Fabric fabric = universe.fabric();
+    private Universe universe = new Universe(3, Weather.CALM);
+    private Fabric fabric = universe.fabric();
     private Stage stage;
     private Cluster cluster;
     private Links links;
@@ -153,9 +155,13 @@ class SlowNodesTest {
         assertNotEquals(leader.id(), partition(0).leader());
     }
 
-    /// All disks are slow, as under a load that saturates them, and the first leader feels it sooner.
-    @Test
-    void aSlowLeaderStaysWhileTheOtherLeadersAreStrainedToo() {
+    /// All disks are slow, as under a load that saturates them, and the first leader feels it sooner. The seed
+    /// decides how the leaders' checks fall between the flushes.
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aSlowLeaderStaysWhileTheOtherLeadersAreStrainedToo(long seed) {
+        universe = new Universe(seed, Weather.CALM);
+        fabric = universe.fabric();
         start(3, 3, Disguise.NONE);
         List<Integer> before = IntStream.range(0, 3).mapToObj(each -> partition(each).leader()).toList();
 
@@ -164,6 +170,10 @@ class SlowNodesTest {
         longestWaitMs(0, 15);
 
         assertEquals(before, IntStream.range(0, 3).mapToObj(each -> partition(each).leader()).toList());
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, 20);
     }
 
     @Test
