@@ -12,7 +12,6 @@ import moldau.broker.coordinator.LeaderBounds.Bound;
 import moldau.broker.coordinator.LeaderBounds.Key;
 import moldau.broker.partition.Shard;
 import moldau.state.cluster.TopicImage;
-import moldau.state.group.offsets.LogStarts;
 import moldau.state.group.offsets.LogStarts.Answer;
 import moldau.state.group.offsets.LogStarts.Question;
 import org.slf4j.Logger;
