@@ -50,6 +50,7 @@ record Dirt(long from, long upTo, double ratio, long rewriteFrom) {
         long upTo = Math.min(log.lastStableOffset(), segments.active().baseOffset);
         upTo = Math.min(upTo, log.knownProducers().coveredEnd());
         upTo = Math.min(upTo, log.durable().journaling().firstWithEntries());
+        long lagFromMs = compaction.lagFromMs(nowMs, () -> newestMs(segments, from, bench));
         long cleanBytes = 0;
         long dirtyBytes = 0;
         boolean overdue = false;
@@ -57,7 +58,7 @@ record Dirt(long from, long upTo, double ratio, long rewriteFrom) {
             Segment segment = segments.get(i);
             boolean isDirty = segments.endOf(i, log.endOffset()) > from;
             boolean tooYoung = compaction.lagMsMin() > 0 && isDirty
-                && segment.newestMs(bench) > nowMs - compaction.lagMsMin();
+                && segment.newestMs(bench) > lagFromMs - compaction.lagMsMin();
             if (tooYoung || segments.endOf(i, log.endOffset()) > log.highWatermark()) {
                 upTo = segment.baseOffset;
                 break;
@@ -74,5 +75,15 @@ record Dirt(long from, long upTo, double ratio, long rewriteFrom) {
         }
         if (ratio <= compaction.dirtyRatioMin() && !overdue) return null;
         return new Dirt(from, upTo, ratio, start);
+    }
+
+    /// The largest timestamp from an offset on.
+    private static long newestMs(Segments segments, long from, Workbench bench) {
+        long newestMs = 0;
+        for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
+            Segment segment = segments.get(i);
+            if (segment.size(bench) > 0) newestMs = Math.max(newestMs, segment.newestMs(bench));
+        }
+        return newestMs;
     }
 }

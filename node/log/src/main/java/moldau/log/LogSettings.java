@@ -1,5 +1,7 @@
 package moldau.log;
 
+import java.util.function.LongSupplier;
+
 /// The settings of one topic that its logs obey, in effect: topic over broker over default. Names
 /// and defaults are Kafka's (`segment.bytes`, ...); ours is `moldau.durability`.
 ///
@@ -79,9 +81,28 @@ public record LogSettings(
     /// @param lagMsMin records younger than this stay
     /// @param lagMsMax records older than this force a cleaning
     /// @param deleteRetentionMs how long a removable tombstone or marker stays
+    /// @param goesByStreamTime whether `lagMsMin` counts back from the log's newest record, if that is in the past
     public record Compaction(double dirtyRatioMin, long lagMsMin, long lagMsMax,
-        long deleteRetentionMs) {
+        long deleteRetentionMs, boolean goesByStreamTime) {
         public static final Compaction DEFAULT = new Compaction(0.5, 0, Long.MAX_VALUE, DAY_MS);
+
+        public Compaction(double dirtyRatioMin, long lagMsMin, long lagMsMax, long deleteRetentionMs) {
+            this(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs, false);
+        }
+
+        /// The same for a changelog of Streams. A versioned store keeps its history in stream time, and relies on
+        /// `lagMsMin` for that. Later compaction breaks no promise, unless somebody has set a deadline.
+        public Compaction ofChangelog() {
+            return new Compaction(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs,
+                lagMsMin > 0 && lagMsMax == Long.MAX_VALUE);
+        }
+
+        /// The time from which `lagMsMin` counts back.
+        ///
+        /// @param newestMs gives the largest timestamp of the log
+        public long lagFromMs(long nowMs, LongSupplier newestMs) {
+            return goesByStreamTime ? Math.min(nowMs, newestMs.getAsLong()) : nowMs;
+        }
     }
 
     /// A tombstone that left a tiered log's disk would leave its key's older values in the tier, which is compacted

@@ -428,6 +428,36 @@ final class CleaningTest {
     }
 
     @Test
+    void theLagOfAChangelogCountsFromItsNewestRecord() {
+        var plain = new LogSettings.Compaction(0, 500, Long.MAX_VALUE, DELAY);
+        log.settings(COMPACTED.withCompaction(plain.ofChangelog()));
+        put("a=1");
+        put("a=2");
+        roll();
+        assertNull(log.cleaning(LIMITS, NOW), "the input has paused");
+
+        BatchBuilder later = new BatchBuilder();
+        later.append(1500, new byte[] {'b'}, new byte[] {'1'});
+        append(log, later.build(Head.DEFAULT));
+        log.highWatermark(log.endOffset());
+        clean(NOW);
+
+        assertEquals(List.of("1:a=2", "2:b=1"), content(log));
+    }
+
+    @Test
+    void aChangelogWithADeadlineIsCompactedByTheClock() {
+        log.settings(COMPACTED.withCompaction(new LogSettings.Compaction(0, 500, 600, DELAY).ofChangelog()));
+        put("a=1");
+        put("a=2");
+        roll();
+
+        clean(NOW);
+
+        assertEquals(List.of("1:a=2"), content(log));
+    }
+
+    @Test
     void cleaningWaitsUntilItPaysAndRecordsAreOldEnough() {
         LogSettings.Compaction half = new LogSettings.Compaction(0.5, 0, Long.MAX_VALUE, DELAY);
         put("a=1");

@@ -31,6 +31,7 @@ public final class Configs implements TopicTuning.Source {
     private final List<Resolved<?>> caches = new ArrayList<>();
     private final Resolved<TopicTuning> tunings = resolved(Configs::tuning);
     private final Resolved<TopicTuning> stateTunings = resolved(Configs::stateTuning);
+    private final Resolved<TopicTuning> changelogTunings = resolved(Configs::changelogTuning);
 
     public Configs(NodeSettings node) {
         this.node = node;
@@ -80,7 +81,7 @@ public final class Configs implements TopicTuning.Source {
 
     @Override
     public TopicTuning of(String topic, ClusterImage image) {
-        return (InternalTopics.has(topic) ? stateTunings : tunings)
+        return (InternalTopics.has(topic) ? stateTunings : topic.endsWith("-changelog") ? changelogTunings : tunings)
                 .of(layers(image), image.config(ConfigResource.topic(topic)));
     }
 
@@ -96,6 +97,13 @@ public final class Configs implements TopicTuning.Source {
             own.put(TopicSettings.DELETE_RETENTION_MS.key(), InternalTopics.DELETE_RETENTION_MS);
         }
         return tuning(layers, own);
+    }
+
+    /// Both Kafka Streams and our library end the names of their changelogs alike.
+    private static TopicTuning changelogTuning(ConfigLayers layers, Map<String, String> overrides) {
+        TopicTuning plain = tuning(layers, overrides);
+        return new TopicTuning(plain.log().withCompaction(plain.log().compaction().ofChangelog()), plain.rules(),
+                plain.minIsr(), plain.leading(), plain.following(), plain.allowsUncleanElection());
     }
 
     private static TopicTuning tuning(ConfigLayers layers, Map<String, String> overrides) {

@@ -45,10 +45,11 @@ public final class TierCompaction implements AutoCloseable {
     public static TierCompaction ifDue(
             TierReader reader, TierMap map, long start, long upTo, LogSettings settings, long nowMs) {
         LogSettings.Compaction rules = settings.compaction();
+        long lagFromMs = rules.lagFromMs(nowMs, () -> newestMs(map, start));
         var pieces = new ArrayList<Piece>();
         for (Piece each : map.from(start)) {
             boolean follows = each.from() <= (pieces.isEmpty() ? start : pieces.getLast().to());
-            boolean isYoung = rules.lagMsMin() > 0 && nowMs - each.segment().newestMs() < rules.lagMsMin();
+            boolean isYoung = rules.lagMsMin() > 0 && lagFromMs - each.segment().newestMs() < rules.lagMsMin();
             if (!follows || isYoung || each.to() > upTo) break;
             pieces.add(each);
         }
@@ -64,6 +65,12 @@ public final class TierCompaction implements AutoCloseable {
         }
         boolean pays = isOverdue || dirtyBytes > rules.dirtyRatioMin() * bytes;
         return pays ? new TierCompaction(reader, map, pieces, settings) : null;
+    }
+
+    private static long newestMs(TierMap map, long start) {
+        long newestMs = 0;
+        for (Piece each : map.from(start)) newestMs = Math.max(newestMs, each.segment().newestMs());
+        return newestMs;
     }
 
     private static boolean isClean(Piece piece) {
