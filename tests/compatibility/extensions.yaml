@@ -773,6 +773,10 @@ sections:
         since: 2.0.0
         purpose: The store's stream time, so that it rejects the same late versions after a restart as a restore does.
         apache: It ignores it.
+      - names: [A changelog's `retention.ms` of 31557600000000]
+        since: 2.0.0
+        purpose: The Streams application deletes the expired windows of this changelog itself.
+        apache: Kafka Streams deletes none, so the changelog grows until you set a shorter time.
       - names: [The client tag `moldau.stores` of a Streams instance]
         since: 2.0.0
         purpose: Hashes of the instance's store names, so that no task moves away from its stores.
@@ -867,6 +871,16 @@ sections:
       - names: [<application.id>-moldau-moves, moldau.task, moldau.filling.bytes, moldau.filling.ms]
         since: 0.3.0
         purpose: A group whose commit metadata shows the progress of moving tasks.
+        apache: It ignores them.
+      - names: [moldau.time.<checksum>]
+        code: [moldau.time.]
+        since: 2.0.0
+        purpose: The stream time of a windowed aggregation, in the metadata of committed offsets.
+        apache: It ignores it.
+      - names: [moldau.lead.<checksum>, moldau.ahead.<checksum>]
+        code: [moldau.lead., moldau.ahead.]
+        since: 2.0.0
+        purpose: How far a store's windows are ahead of their records' timestamps, in the metadata of committed offsets.
         apache: It ignores them.
       - names: [moldau-active-tasks]
         since: 0.3.0

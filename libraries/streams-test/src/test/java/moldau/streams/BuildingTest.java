@@ -249,7 +249,8 @@ class BuildingTest {
         builder.stream("in").groupByKey().windowedBy(UnlimitedWindows.of()).count(Materialized.as("all"));
 
         SubTopology sub = builder.build().draft().plan(config(), Set.of()).united();
-        assertEquals(String.valueOf(Long.MAX_VALUE), sub.changelogs().get("all").settings(1000).get("retention.ms"));
+        assertEquals(String.valueOf(Long.MAX_VALUE),
+                sub.changelogs().get("all").kind().settings(1000).get("retention.ms"));
     }
 
     @Test

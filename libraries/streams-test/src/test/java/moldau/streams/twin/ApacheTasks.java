@@ -41,6 +41,7 @@ import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.internals.InternalTopologyBuilder;
 import org.apache.kafka.streams.processor.internals.ProcessorContextImpl;
+import org.apache.kafka.streams.processor.internals.ProcessorNode;
 import org.apache.kafka.streams.processor.internals.ProcessorStateManager;
 import org.apache.kafka.streams.processor.internals.ProcessorTopology;
 import org.apache.kafka.streams.processor.internals.RecordCollectorImpl;
@@ -141,6 +142,8 @@ final class ApacheTasks implements AutoCloseable {
         private MockProducer<byte[], byte[]> producer;
         private Metrics metrics;
         private StreamTask task;
+        /// The processors of the last life, by name.
+        private final Map<String, Object> processors = new HashMap<>();
 
         Replayed(TaskId id) {
             this.id = id;
@@ -182,6 +185,16 @@ final class ApacheTasks implements AutoCloseable {
                 call(stores, "restore", call(stores, "storeMetadata", changelog), records, OptionalLong.empty());
             }
             task.completeRestoration(_ -> { });
+            for (ProcessorNode<?, ?, ?, ?> each : topology.processors()) keepStreamTime(each);
+        }
+
+        /// Apache's windowed aggregations forget their stream time in a restart, and ours do not.
+        private void keepStreamTime(ProcessorNode<?, ?, ?, ?> node) throws ReflectiveOperationException {
+            Object processor = field(ProcessorNode.class, "processor").get(node);
+            if (processor == null || !processor.getClass().getName().contains("WindowAggregate")) return;
+            Object former = processors.put(node.name(), processor);
+            Field time = field(processor.getClass(), "observedStreamTime");
+            if (former != null) time.set(processor, time.get(former));
         }
 
         private List<ConsumerRecord<byte[], byte[]>> logged(TopicPartition changelog, boolean isInput) {
@@ -238,6 +251,15 @@ final class ApacheTasks implements AutoCloseable {
                 Utils.delete(new File(config.getString("state.dir")));
             }
         }
+    }
+
+    private static Field field(Class<?> type, String name) {
+        for (Field each : type.getDeclaredFields()) {
+            if (!each.getName().equals(name)) continue;
+            each.setAccessible(true);
+            return each;
+        }
+        return field(type.getSuperclass(), name);
     }
 
     private static Object call(ProcessorStateManager stores, String name, Object... arguments)

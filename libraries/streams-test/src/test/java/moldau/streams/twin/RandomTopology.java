@@ -31,6 +31,9 @@ import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.processor.ProcessorContext;
 import org.apache.kafka.streams.processor.PunctuationType;
 import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.ProcessorSupplier;
+import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 
@@ -259,7 +262,35 @@ final class RandomTopology {
         return emitsOnClose ? options.withRetention(Duration.ofMinutes(1)) : options;
     }
 
+    /// A store that keeps windows for longer than they need. With the default retention, Apache's forgets a session or
+    /// a sliding window in the last millisecond of its grace period.
+    private <S extends StateStore> Materialized<String, String, S> keptLong() {
+        return this.<String, S>stored().withRetention(Duration.ofMinutes(1));
+    }
+
+    /// Groups records whose timestamps are even, and beyond the first sliding window. A window that closes after an odd
+    /// time then never has a record in its last millisecond, in which Apache's `suppress` emits it too early.
+    private KGroupedStream<String, String> groupedAtEvenTimes() {
+        text.add("  at even times");
+        ProcessorSupplier<String, String, String, String> rounding = () -> new ContextualProcessor<>() {
+            @Override
+            public void process(Record<String, String> record) {
+                context().forward(record.withTimestamp(record.timestamp() / 2 * 2 + 100));
+            }
+        };
+        return any(streams).process(rounding).groupByKey(Grouped.with(Serdes.String(), Serdes.String()));
+    }
+
+    private Duration odd(int from, int to) {
+        return Duration.ofMillis(ms(from, to) | 1);
+    }
+
+    private Duration even(int from, int to) {
+        return Duration.ofMillis(ms(from, to) & ~1);
+    }
+
     private void windows() {
+        boolean isSuppressed = random.nextInt(3) == 0;
         KTable<Windowed<String>, String> made = switch (random.nextInt(6)) {
             case 0 -> {
                 text.add("tumbling windows");
@@ -276,28 +307,32 @@ final class RandomTopology {
             }
             case 2 -> {
                 text.add("sliding windows");
-                yield grouped().windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(
-                        between(1, 20), between(0, 20))).emitStrategy(strategy())
-                        .aggregate(() -> "0", (k, v, sum) -> added(sum, v), windowsStored());
+                var sliding = isSuppressed
+                        ? groupedAtEvenTimes().windowedBy(
+                                SlidingWindows.ofTimeDifferenceAndGrace(odd(1, 20), odd(0, 20)))
+                        : grouped().windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(between(1, 20), between(0, 20)));
+                yield sliding.emitStrategy(strategy()).aggregate(() -> "0", (k, v, sum) -> added(sum, v), keptLong());
             }
             case 3 -> {
                 text.add("sessions");
-                yield grouped().windowedBy(SessionWindows.ofInactivityGapAndGrace(
-                        between(1, 20), between(0, 20))).emitStrategy(strategy())
-                        .aggregate(() -> "0", (k, v, sum) -> added(sum, v),
-                                (k, one, two) -> cut(one + "|" + two), windowsStored());
+                var sessions = isSuppressed
+                        ? groupedAtEvenTimes().windowedBy(
+                                SessionWindows.ofInactivityGapAndGrace(odd(1, 20), even(0, 20)))
+                        : grouped().windowedBy(SessionWindows.ofInactivityGapAndGrace(between(1, 20), between(0, 20)));
+                yield sessions.emitStrategy(strategy()).aggregate(() -> "0", (k, v, sum) -> added(sum, v),
+                        (k, one, two) -> cut(one + "|" + two), keptLong());
             }
             case 4 -> {
                 text.add("reduced sessions");
-                yield grouped().windowedBy(SessionWindows.ofInactivityGapAndGrace(
-                        between(1, 20), between(0, 20)))
+                yield groupedAtEvenTimes().windowedBy(SessionWindows.ofInactivityGapAndGrace(odd(1, 20), even(0, 20)))
                         .reduce(RandomTopology::added, stored());
             }
             default -> {
                 text.add("cogrouped windows");
+                // No record is late, because Apache's inputs each close the windows at their own time.
                 yield grouped().<String>cogroup((k, v, sum) -> added(sum, v))
                         .cogroup(grouped(), (k, v, sum) -> removed(sum, v))
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(between(5, 30)))
+                        .windowedBy(TimeWindows.ofSizeAndGrace(between(5, 30), Duration.ofDays(36_500)))
                         .aggregate(() -> "0", stored());
             }
         };
@@ -305,7 +340,7 @@ final class RandomTopology {
             text.add("  filtered");
             made = made.filter((k, v) -> odd(v));
         }
-        if (random.nextInt(3) == 0) {
+        if (isSuppressed) {
             text.add("  suppressed until closed");
             made = made.suppress(
                     Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()));
@@ -314,12 +349,15 @@ final class RandomTopology {
     }
 
     private void joinedStreams() {
-        JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(between(0, 20), between(0, 20));
+        int kind = random.nextInt(8);
+        // With a grace period, Apache's left and outer joins give up on a partner that can still come.
+        boolean waits = kind >= 1 && kind <= 3;
+        JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(between(0, 20), between(0, waits ? 0 : 20));
         if (random.nextInt(3) == 0) {
             windows = windows.before(between(0, 30)).after(between(0, 30));
         }
         JoinWindows all = windows;
-        streams.add(switch (random.nextInt(8)) {
+        streams.add(switch (kind) {
             case 0 -> named("join", () -> any(streams)
                     .join(any(streams), RandomTopology::joined, all));
             case 1, 2 -> named("leftJoin", () -> any(streams)

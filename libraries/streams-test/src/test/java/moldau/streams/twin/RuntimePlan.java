@@ -3,6 +3,7 @@ package moldau.streams.twin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -13,9 +14,10 @@ import moldau.streams.twin.RuntimeStep.Row;
 
 /// What a seed means for [RuntimeTwinTest]: a program, its settings, and what happens to it.
 ///
-/// The plan leaves timing no say in the results. An operator forgets its stream time when its task restarts, so records
-/// are later than the grace period only if tasks restart at fixed points and nothing is cached. The order of two inputs
-/// is certain only if both are written before the application starts, or one is committed before the other is written.
+/// The plan leaves timing no say in the results. Apache's operators forget their stream time when their task restarts,
+/// so a record is later than the grace period only if tasks restart at fixed points, its key has had a record since,
+/// and nothing is cached. The order of two inputs is certain only if both are written before the application starts, or
+/// one is committed before the other is written.
 ///
 /// It is public because a [Twin] has a class loader of its own.
 public final class RuntimePlan {
@@ -25,6 +27,8 @@ public final class RuntimePlan {
     public static final String CRASH = "!";
     public static final String RESTART = "?";
     public static final String LAST = "$";
+    /// The mark of an event that no join gets. Its join window may have ended, and then only ours waits for a partner.
+    public static final String UNJOINED = "^";
     static final int KEYS = 12;
     static final String EVENTS = "events";
     static final String TABLE = "table";
@@ -146,13 +150,21 @@ public final class RuntimePlan {
         boolean mayBeTooLate = !isMoving && cacheBytes == 0;
         nowMs += graceMs;
         List<Row> rows = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
         for (int i = 0; i < count; i++) {
             nowMs += 2 * random.nextLong(random.nextInt(40) == 0 ? 6 * MINUTE_MS : 200);
-            boolean isTooLate = mayBeTooLate && random.nextInt(i == 0 ? 2 : 30) == 0;
+            boolean isLate = mayBeTooLate && random.nextInt(30) == 0;
+            String key = "k" + random.nextInt(KEYS);
+            boolean isTooLate = !seen.add(key) && isLate;
             long lateMs = isTooLate ? 5 * windowMs : random.nextInt(4) == 0 ? graceMs : 2;
-            rows.add(event("k" + random.nextInt(KEYS), nowMs - 2 * random.nextLong(lateMs / 2), mark));
+            long behindMs = 2 * random.nextLong(lateMs / 2);
+            rows.add(event(key, nowMs - behindMs, (behindMs > joinMs() ? UNJOINED : "") + mark));
         }
         return rows;
+    }
+
+    public long joinMs() {
+        return windowMs / 8;
     }
 
     private Row event(String key, long timestampMs, String mark) {

@@ -101,7 +101,7 @@ final class RuntimeTopology {
             case GLOBAL_JOIN -> events.leftJoin(builder.<String, String>globalTable(
                     prefix + "global", Materialized.as(NAMES)), (key, _) -> key, RuntimeTopology::pair);
             case STREAM_JOIN -> side(0).outerJoin(side(1), RuntimeTopology::pair,
-                    JoinWindows.ofTimeDifferenceAndGrace(window.dividedBy(8), grace));
+                    JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(plan.joinMs()), grace));
             case PUNCTUATORS -> {
                 builder.addStateStore(Stores.keyValueStoreBuilder(plan.isHopping
                         ? Stores.persistentKeyValueStore(Timers.STORE) : Stores.inMemoryKeyValueStore(Timers.STORE),
@@ -134,7 +134,8 @@ final class RuntimeTopology {
 
     /// One event in ten is on each side. The last events are on the first, and close the windows before them.
     private KStream<String, String> side(int side) {
-        return events.filter((_, value) -> value.endsWith(RuntimePlan.LAST) ? side == 0 : number(value) % 10 == side);
+        return events.filterNot((_, value) -> value.contains(RuntimePlan.UNJOINED))
+                .filter((_, value) -> value.endsWith(RuntimePlan.LAST) ? side == 0 : number(value) % 10 == side);
     }
 
     private static String pair(String left, String right) {

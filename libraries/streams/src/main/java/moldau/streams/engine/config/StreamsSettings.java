@@ -267,7 +267,8 @@ public final class StreamsSettings {
                     .note("Shortest wait before connecting again."));
     public static final Setting<Long> REPARTITION_PURGE_INTERVAL_MS =
             TABLE.add(ofLong(StreamsConfig.REPARTITION_PURGE_INTERVAL_MS_CONFIG, 30_000).atLeast(0).low()
-                    .note("How often read records of repartition topics are deleted."));
+                    .note("How often read records of repartition topics and expired windows of changelogs are "
+                            + "deleted."));
     public static final Setting<Integer> REPLICATION_FACTOR =
             TABLE.add(ofInt(StreamsConfig.REPLICATION_FACTOR_CONFIG, -1)
                     .note("Replicas of internal topics; -1: the brokers decide."));
@@ -330,7 +331,8 @@ public final class StreamsSettings {
                     .note("Serde of keys inside of windowed keys, for consumers."));
     public static final Setting<Long> WINDOWSTORE_CHANGELOG_ADDITIONAL_RETENTION_MS =
             TABLE.add(ofLong(StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG, 86_400_000).low()
-                    .note("How much longer than its store the changelog of windows is kept."));
+                    .note("How much longer than its store the changelog of windows is kept. Unless it is set, that "
+                            + "counts in stream time, and not by the brokers' clocks."));
 
     /// Settings that are accepted and have no effect. An instance warns of those that it is given.
     public static final IgnoredSettings IGNORED = IgnoredSettings.NONE

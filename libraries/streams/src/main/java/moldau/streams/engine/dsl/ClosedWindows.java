@@ -61,12 +61,6 @@ final class ClosedWindows {
         return lastCloseTime;
     }
 
-    /// The end time before which windows have been emitted and have left the store. A store on disk shows them again
-    /// after a restart, until its first write.
-    long goneBefore() {
-        return lastCloseTime - spareMs;
-    }
-
     void emittedUntil(long closeTime) {
         lastCloseTime = closeTime;
         ((NodeContext) context).noteTime(storeName, closeTime);

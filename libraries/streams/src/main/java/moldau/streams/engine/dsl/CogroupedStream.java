@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
-import moldau.streams.engine.store.Times;
 import moldau.streams.kstream.Aggregator;
 import moldau.streams.kstream.CogroupedKStream;
 import moldau.streams.kstream.EmitStrategy;
@@ -99,7 +98,7 @@ final class CogroupedStream<K, VOut> implements CogroupedKStream<K, VOut> {
         Serde<Windowed<K>> windowed = keys == null ? null
                 : new WindowedSerdes.TimeWindowedSerde<>(keys, windows.sizeMs());
         return new Cogrouping<K, Windowed<K>, VOut>(parts, initializer, named.name(), store)
-                .closingAfter(windows.graceMs())
+                .closingAfter(windows.closesAfterMs())
                 .table(new Cogrouping.Kind<K, Windowed<K>, VOut>() {
                     @Override
                     public <V> TimeOrSliding.WindowedRows<K, VOut> rows(
@@ -127,7 +126,7 @@ final class CogroupedStream<K, VOut> implements CogroupedKStream<K, VOut> {
         DslStore store =
                 SessionWindowedStream.store(name, asked, windows, WITH_UPDATES, keys, asked.valueSerde());
         return new Cogrouping<K, Windowed<K>, VOut>(parts, initializer, named.name(), store)
-                .closingAfter(Times.sum(windows.inactivityGap(), windows.gracePeriodMs()))
+                .closingAfter(SessionWindowedStream.closesAfterMs(windows))
                 .table(new Cogrouping.Kind<K, Windowed<K>, VOut>() {
                     @Override
                     public <V> SessionFoldedRows<K, V, VOut> rows(

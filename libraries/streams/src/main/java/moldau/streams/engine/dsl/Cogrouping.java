@@ -37,9 +37,9 @@ final class Cogrouping<K, KR, VOut> {
         this.store = store;
     }
 
-    /// Marks the result as windowed, with this grace period.
-    Cogrouping<K, KR, VOut> closingAfter(long graceMs) {
-        closesAfterMs = graceMs;
+    /// Marks the result as windowed, with windows that close so long after their end.
+    Cogrouping<K, KR, VOut> closingAfter(long ms) {
+        closesAfterMs = ms;
         return this;
     }
 

@@ -31,15 +31,15 @@ final class DslStores {
     /// @param sizeMs from the start of a window to its end
     /// @param neededMs how long a window may still change or be read
     record Windowing(long sizeMs, long neededMs, boolean isSliding, EmitStrategy emitStrategy) {
-        /// Whether a window can end at any time, so that each record may close one.
-        private boolean closesAnyTime() {
-            return emitStrategy.type() == EmitStrategy.StrategyType.ON_WINDOW_CLOSE && (sizeMs == 0 || isSliding);
+        /// Sessions and sliding windows contain the record at their end, and can end at any time.
+        private boolean hasInclusiveEnd() {
+            return sizeMs == 0 || isSliding;
         }
 
         /// Whether the store may have a cache. A search for closed windows reads all of the cache, which is too slow
-        /// for each record.
+        /// where each record may close one.
         private boolean caches() {
-            return !closesAnyTime();
+            return emitStrategy.type() != EmitStrategy.StrategyType.ON_WINDOW_CLOSE || !hasInclusiveEnd();
         }
     }
 
@@ -81,7 +81,7 @@ final class DslStores {
                         windowing.emitStrategy, windowing.isSliding, settings.format()));
             }
             // A record at the very end of the grace period reads a window that is exactly as old as the retention.
-            if (windowing.closesAnyTime()) supplier = Supplied.showingLast(supplier);
+            if (windowing.hasInclusiveEnd()) supplier = Supplied.showingLast(supplier);
             return StoreBuild.searchableByTime(hasHeaders(supplier, settings)
                     ? Stores.timestampedWindowStoreWithHeadersBuilder(
                             supplier, keySerde, valueSerde)
@@ -104,7 +104,7 @@ final class DslStores {
                                 ? DslStoreFormat.HEADERS : DslStoreFormat.PLAIN));
             }
             // A session that is exactly as old as the gap and the grace period is still open.
-            if (windowing.closesAnyTime()) supplier = Supplied.showingLast(supplier);
+            if (windowing.hasInclusiveEnd()) supplier = Supplied.showingLast(supplier);
             return hasHeaders(supplier, settings)
                     ? Stores.sessionStoreWithHeadersBuilder(supplier, keySerde, valueSerde)
                     : Stores.sessionStoreBuilder(supplier, keySerde, valueSerde);

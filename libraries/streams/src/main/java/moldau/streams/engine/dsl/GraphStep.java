@@ -84,12 +84,12 @@ final class GraphStep {
         return null;
     }
 
-    /// Marks this step's output as windowed, with this grace period.
-    void closesAfter(long graceMs) {
-        closesAfterMs = graceMs;
+    /// Marks this step's output as windowed, with windows that close so long after their end.
+    void closesAfter(long ms) {
+        closesAfterMs = ms;
     }
 
-    /// Returns the grace period of this step's windows, or the longest one among its parents.
+    /// Returns how long after their end this step's windows close, or the longest such time among its parents.
     ///
     /// @throws TopologyException if some rows belong to no window
     long closesAfter() {

@@ -7,6 +7,7 @@ import moldau.streams.KeyValue;
 import moldau.streams.engine.store.Times;
 import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
+import moldau.streams.engine.task.OperatorTime;
 import moldau.streams.kstream.Merger;
 import moldau.streams.kstream.SessionWindows;
 import moldau.streams.kstream.Window;
@@ -105,12 +106,13 @@ final class SessionFoldedRows<K, V, A>
         private SessionRows<K, A> rows;
         private UpdateForwarder<Windowed<K>, A> updates;
         private ClosedWindows closing;
-        private long streamTime = -1;
+        private OperatorTime time;
 
         @Override
         public void init(ProcessorContext<Windowed<K>, Change<A>> context) {
             next = context;
             task = (NodeContext) context;
+            time = task.operatorTime(store.name());
             rows = SessionRows.of(context, store.name());
             if (whenClosed) {
                 closing = new ClosedWindows(context, store);
@@ -129,11 +131,10 @@ final class SessionFoldedRows<K, V, A>
                 return;
             }
             long timestamp = record.timestamp();
-            streamTime = Math.max(streamTime, timestamp);
-            long closeTime = streamTime - Times.sum(windows.gracePeriodMs(), windows.inactivityGap());
+            long closeTime = time.advance(timestamp) - Times.sum(windows.gracePeriodMs(), windows.inactivityGap());
             emitClosed(record, closeTime);
-            long earliestEnd = timestamp - windows.inactivityGap();
-            if (closing != null) earliestEnd = Math.max(earliestEnd, closing.goneBefore());
+            // A cache, or a store on disk that was just opened, still shows sessions that are beyond the retention.
+            long earliestEnd = Math.max(timestamp - windows.inactivityGap(), Times.sum(closeTime, -store.spareMs()));
             List<KeyValue<Windowed<K>, A>> joined = new ArrayList<>();
             long start = timestamp;
             long end = timestamp;

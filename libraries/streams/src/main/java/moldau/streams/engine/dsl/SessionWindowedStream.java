@@ -91,7 +91,7 @@ final class SessionWindowedStream<K, V> implements SessionWindowedKStream<K, V> 
                 rows(fold, merger, store(store, asked, windows, emitStrategy, keys, values));
         GraphPlace<Windowed<K>, A> place = group.partitionedByKey(store, asked.storeName() != null).then(
                 name, GraphStep.Effect.NONE, rows, windowed(keys), values);
-        place.step().closesAfter(Times.sum(windows.inactivityGap(), windows.gracePeriodMs()));
+        place.step().closesAfter(closesAfterMs(windows));
         return new DslTable<>(place, asked.storeName(), rows);
     }
 
@@ -99,6 +99,11 @@ final class SessionWindowedStream<K, V> implements SessionWindowedKStream<K, V> 
             Fold<K, V, A> fold, Merger<? super K, A> merger, DslStore store) {
         return new SessionFoldedRows<>(fold, merger, windows,
                 emitStrategy.type() == EmitStrategy.StrategyType.ON_WINDOW_CLOSE, store);
+    }
+
+    /// How long after a session's end no record can change it any more. One that comes exactly a gap later joins it.
+    static long closesAfterMs(SessionWindows windows) {
+        return Times.sum(Times.sum(windows.inactivityGap(), windows.gracePeriodMs()), 1);
     }
 
     static <K, A> DslStore store(

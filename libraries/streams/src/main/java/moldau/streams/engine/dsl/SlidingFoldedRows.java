@@ -6,6 +6,7 @@ import moldau.streams.KeyValue;
 import moldau.streams.engine.store.Times;
 import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
+import moldau.streams.engine.task.OperatorTime;
 import moldau.streams.kstream.SlidingWindows;
 import moldau.streams.kstream.Window;
 import moldau.streams.kstream.Windowed;
@@ -87,11 +88,12 @@ final class SlidingFoldedRows<K, V, A>
         private NodeContext task;
         private WindowRows<K, A> rows;
         private WindowResults<K, A> results;
-        private long streamTime = -1;
+        private OperatorTime time;
 
         @Override
         public void init(ProcessorContext<Windowed<K>, Change<A>> context) {
             task = (NodeContext) context;
+            time = task.operatorTime(store.name());
             rows = WindowRows.of(context, store.name());
             ClosedWindows closing = whenClosed ? new ClosedWindows(context, store) : null;
             results = new WindowResults<>(context, rows, closing, sendsOldValues);
@@ -103,8 +105,7 @@ final class SlidingFoldedRows<K, V, A>
                 task.dropped(Drop.INCOMPLETE);
                 return;
             }
-            streamTime = Math.max(streamTime, record.timestamp());
-            long closeTime = streamTime - windows.gracePeriodMs();
+            long closeTime = time.advance(record.timestamp()) - windows.gracePeriodMs();
             if (end(record.timestamp()) < closeTime) {
                 task.dropped(Drop.LATE);
                 return;

@@ -103,7 +103,8 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
         }
 
         private void waitOrEmit(Record<K, VThis> record, long until) {
-            if (unmatched == null || until < time.stream) {
+            // A record whose window has ended waits too, as long as its partner could come within the grace period.
+            if (unmatched == null || Times.sum(until, windows.gracePeriodMs()) < time.stream) {
                 emitAlone(record);
                 return;
             }

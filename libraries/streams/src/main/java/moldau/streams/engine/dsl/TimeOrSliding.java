@@ -28,6 +28,9 @@ sealed interface TimeOrSliding {
     /// How long a window takes late records after its end.
     long graceMs();
 
+    /// How long after a window's end no record can change it any more.
+    long closesAfterMs();
+
     /// Rows of a windowed table and the processor that makes them.
     interface WindowedRows<K, A> extends Rows<Windowed<K>, A>, ConnectedStoreProvider {
     }
@@ -69,6 +72,11 @@ sealed interface TimeOrSliding {
         public long graceMs() {
             return windows.gracePeriodMs();
         }
+
+        @Override
+        public long closesAfterMs() {
+            return graceMs();
+        }
     }
 
     /// Sliding windows, whose bounds depend on the records' timestamps.
@@ -97,6 +105,12 @@ sealed interface TimeOrSliding {
         @Override
         public long graceMs() {
             return windows.gracePeriodMs();
+        }
+
+        /// The end belongs to the window, which therefore takes records in the last millisecond of its grace period.
+        @Override
+        public long closesAfterMs() {
+            return Times.sum(graceMs(), 1);
         }
     }
 }

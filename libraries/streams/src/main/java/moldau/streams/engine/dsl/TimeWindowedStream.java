@@ -88,7 +88,7 @@ final class TimeWindowedStream<K, V> implements TimeWindowedKStream<K, V> {
                 keys == null ? null : new WindowedSerdes.TimeWindowedSerde<>(
                         keys, windows.sizeMs()),
                 values);
-        place.step().closesAfter(windows.graceMs());
+        place.step().closesAfter(windows.closesAfterMs());
         return new DslTable<>(place, asked.storeName(), rows);
     }
 }

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import moldau.streams.engine.task.Drop;
 import moldau.streams.engine.task.NodeContext;
+import moldau.streams.engine.task.OperatorTime;
 import moldau.streams.kstream.TimeWindows;
 import moldau.streams.kstream.Window;
 import moldau.streams.kstream.Windowed;
@@ -65,11 +66,12 @@ final class WindowFoldedRows<K, V, A>
         private NodeContext task;
         private WindowRows<K, A> rows;
         private WindowResults<K, A> results;
-        private long streamTime = -1;
+        private OperatorTime time;
 
         @Override
         public void init(ProcessorContext<Windowed<K>, Change<A>> context) {
             task = (NodeContext) context;
+            time = task.operatorTime(store.name());
             rows = WindowRows.of(context, store.name());
             results = new WindowResults<>(context, rows, whenClosed ? closing(context) : null, sendsOldValues);
         }
@@ -88,8 +90,7 @@ final class WindowFoldedRows<K, V, A>
                 return;
             }
             long timestamp = record.timestamp();
-            streamTime = Math.max(streamTime, timestamp);
-            long closeTime = streamTime - windows.gracePeriodMs();
+            long closeTime = time.advance(timestamp) - windows.gracePeriodMs();
             results.emitClosed(record, closeTime, windows.size(), false);
             if (windows instanceof TimeWindows aligned) {
                 for (long start = aligned.firstStart(timestamp); start >= 0 && start <= timestamp;

@@ -308,7 +308,8 @@ final class Application implements AutoCloseable {
     }
 
     long windowRetentionMs() {
-        return settings.get(StreamsSettings.WINDOWSTORE_CHANGELOG_ADDITIONAL_RETENTION_MS);
+        var additional = StreamsSettings.WINDOWSTORE_CHANGELOG_ADDITIONAL_RETENTION_MS;
+        return settings.isGiven(additional) ? settings.get(additional) : TaskLayout.NOT_SET;
     }
 
     /// When the group is to look whether state has warmed up.

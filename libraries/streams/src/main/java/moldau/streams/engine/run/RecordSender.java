@@ -122,6 +122,12 @@ final class RecordSender implements AutoCloseable {
             }
 
             @Override
+            public boolean awaitSent() {
+                flushWithLetters();
+                return !hasFailed();
+            }
+
+            @Override
             public int partitions(String topic) {
                 try {
                     return producer.partitions(topic);
@@ -414,6 +420,10 @@ final class RecordSender implements AutoCloseable {
     void check() {
         sendLetters();
         throwFailure();
+    }
+
+    private synchronized boolean hasFailed() {
+        return failure != null || !corrupted.isEmpty();
     }
 
     private synchronized void throwFailure() {

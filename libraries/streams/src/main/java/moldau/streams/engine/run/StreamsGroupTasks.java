@@ -99,8 +99,7 @@ final class StreamsGroupTasks {
         var changelogs = new TreeMap<String, TopicInfo>();
         for (SubTopology.ChangelogTopic each : sub.changelogs().values()) {
             // Source topics that serve as changelogs are listed too, because only tasks with changelogs get standbys.
-            changelogs.put(each.name(), topic(new TaskLayout.Made(
-                    each.name(), 0, each.kind().settings(application.windowRetentionMs()), each.given())));
+            changelogs.put(each.name(), topic(TaskLayout.Made.changelog(each, 0, application.windowRetentionMs())));
         }
         return new Subtopology(Integer.toString(sub.id()), sources, List.of(), List.copyOf(changelogs.values()),
                 sub.sinkTopics().stream().filter(repartitions::contains).sorted().toList(),

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.TopicPartition;
+import moldau.streams.engine.store.Changelog;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.SubTopology.RepartitionTopic;
 import moldau.streams.engine.topology.TopologyPlan;
@@ -23,6 +24,9 @@ import moldau.streams.processor.TaskId;
 /// between sub-topologies gets as many as its writers have tasks, if the program does not say it, or
 /// as many as the topics it is joined with.
 final class TaskLayout {
+    /// In place of a `windowstore.changelog.additional.retention.ms` that nobody has set.
+    static final long NOT_SET = Long.MIN_VALUE;
+
     private final TopologyPlan plan;
     /// Of all source topics.
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -157,10 +161,23 @@ final class TaskLayout {
     ///
     /// @param needed settings that its content asks for
     /// @param given settings of the program for this one
-    record Made(String name, int partitions, Map<String, String> needed, Map<String, String> given) {
+    /// @param isTrimmed whether the [ChangelogTrimmer] takes the place of the needed retention
+    record Made(String name, int partitions, Map<String, String> needed, Map<String, String> given, boolean isTrimmed) {
+        Made(String name, int partitions, Map<String, String> needed, Map<String, String> given) {
+            this(name, partitions, needed, given, false);
+        }
+
+        /// @param additionalMs `windowstore.changelog.additional.retention.ms`, or [TaskLayout#NOT_SET]
+        static Made changelog(SubTopology.ChangelogTopic topic, int partitions, long additionalMs) {
+            boolean isSet = additionalMs != NOT_SET;
+            return new Made(topic.name(), partitions, topic.kind().settings(isSet ? additionalMs : Changelog.MARGIN_MS),
+                    topic.given(), topic.kind().expires() && !isSet);
+        }
+
         /// @param forAll settings of the program for all such topics
         Map<String, String> settings(Map<String, String> forAll) {
             Map<String, String> settings = new TreeMap<>(needed);
+            if (isTrimmed) settings.put("retention.ms", ChangelogTrimmer.RETENTION_MS);
             forAll.forEach((name, value) -> {
                 if (!shortensHistory(name, value)) settings.put(name, value);
             });
@@ -186,8 +203,7 @@ final class TaskLayout {
         for (SubTopology sub : plan.subTopologies()) {
             for (SubTopology.ChangelogTopic each : sub.changelogs().values()) {
                 if (each.isSource()) continue;
-                made.put(each.name(), new Made(each.name(), tasks(sub),
-                        each.kind().settings(windowRetentionMs), each.given()));
+                made.put(each.name(), Made.changelog(each, tasks(sub), windowRetentionMs));
             }
         }
         return List.copyOf(made.values());

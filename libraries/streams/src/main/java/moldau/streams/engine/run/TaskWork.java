@@ -50,6 +50,7 @@ final class TaskWork {
     private final ThreadMeters meters;
     private final TaskCommitter committer;
     private final RepartitionPurger purger;
+    private final ChangelogTrimmer trimmer;
     private final Settings settings;
     private final Clock clock;
     private final LongSupplier programClock;
@@ -77,6 +78,7 @@ final class TaskWork {
         this.memory = memory;
         this.meters = meters;
         this.purger = new RepartitionPurger(application);
+        this.trimmer = new ChangelogTrimmer(application);
         this.settings = application.settings();
         this.clock = application.world().clock();
         this.committer = new TaskCommitter(consumer, sender, clock, application.config().exactlyOnce());
@@ -301,6 +303,7 @@ final class TaskWork {
         boolean isWanted = clock.nowMs() >= commitAtMs || isFull() || isCommitRequested() || isFlushDue();
         if (isWanted && commit(Set.of())) commitAtMs = clock.nowMs() + commitMs;
         purger.purge();
+        trimmer.trim();
     }
 
     private boolean isFlushDue() {
@@ -333,6 +336,7 @@ final class TaskWork {
         meters.committed(clock.nowNanos() - fromNanos);
         done.forEach((input, next) -> tasks.reader(input).progress.committed(input, next.offset()));
         purger.committed(done);
+        trimmer.committed(tasks.all());
         return true;
     }
 }

@@ -2,6 +2,7 @@ package moldau.streams.engine.store;
 
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.engine.store.Changelog.Content;
 import moldau.streams.state.KeyValueBytesStoreSupplier;
 import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.SessionBytesStoreSupplier;
@@ -72,8 +73,8 @@ public final class Builders {
     }
 
     private static Changelog changelog(WindowBytesStoreSupplier supplier) {
-        return supplier.retainDuplicates() ? Changelog.duplicates(supplier.retentionPeriod())
-                : Changelog.windows(supplier.retentionPeriod());
+        return new Changelog(
+                supplier.retainDuplicates() ? Content.DUPLICATES : Content.WINDOWS, supplier.retentionPeriod());
     }
 
     private static WindowStore<Bytes, byte[]> kept(
@@ -85,14 +86,14 @@ public final class Builders {
 
     public static <K, V> StoreBuilder<SessionStore<K, V>> sessions(
             SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier, Changelog.windows(supplier.retentionPeriod()),
+        return new StoreBuild<>(supplier, new Changelog(Content.SESSIONS, supplier.retentionPeriod()),
                 build -> new TypedSessions<>(kept(supplier, ValueLayout.PLAIN, build), keySerde,
                         new ElementFormat.Plain<>(valueSerde)));
     }
 
     public static <K, V> StoreBuilder<SessionStoreWithHeaders<K, V>> sessionsWithHeaders(
             SessionBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier, Changelog.windows(supplier.retentionPeriod()),
+        return new StoreBuild<>(supplier, new Changelog(Content.SESSIONS, supplier.retentionPeriod()),
                 build -> new TypedSessions.WithHeaders<>(
                         kept(supplier, ValueLayout.AGGREGATED, build), keySerde, valueSerde));
     }
@@ -106,7 +107,7 @@ public final class Builders {
 
     public static <K, V> StoreBuilder<VersionedKeyValueStore<K, V>> versions(
             VersionedBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new StoreBuild<>(supplier, Changelog.versions(supplier.historyRetentionMs()),
+        return new StoreBuild<>(supplier, new Changelog(Content.VERSIONS, supplier.historyRetentionMs()),
                 build -> new TypedVersions<>((VersionedBytesStore) supplier.get(),
                         build.loggingEnabled(), keySerde, valueSerde));
     }

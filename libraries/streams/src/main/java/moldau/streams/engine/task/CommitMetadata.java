@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.CRC32;
 
 /// The metadata string that is committed with an offset. It is the Base64 encoding of:
 ///
@@ -21,6 +22,14 @@ import java.util.TreeMap;
 record CommitMetadata(long partitionTimeMs, Map<String, Long> notes) {
     private static final byte VERSION = 2;
     private static final CommitMetadata UNKNOWN = new CommitMetadata(-1, Map.of());
+
+    /// Returns the key of a note about a store. It has a checksum in place of the name, because brokers limit the
+    /// metadata to 4,096 characters.
+    static String key(String prefix, String store) {
+        CRC32 sum = new CRC32();
+        sum.update(store.getBytes(StandardCharsets.UTF_8));
+        return prefix + Long.toString(sum.getValue(), Character.MAX_RADIX);
+    }
 
     String write() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -20,4 +20,7 @@ public interface NodeContext {
 
     /// What was noted last, also by an instance before; -1 if nothing was.
     long notedTime(String key);
+
+    /// The stream time of the aggregation that fills this store. The inputs of a cogroup share it.
+    OperatorTime operatorTime(String store);
 }

@@ -49,6 +49,8 @@ public final class StreamTask {
     String initializing;
     final TaskMeters meters;
     final Map<String, Long> notes = new HashMap<>();
+    /// By the keys of their notes.
+    final Map<String, OperatorTime> times = new HashMap<>();
     final Punctuations punctuations = new Punctuations(this);
     final TaskStores stores;
     final HeldChanges changes;
@@ -84,9 +86,9 @@ public final class StreamTask {
         this.idleMsMax = isGlobal() ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
                 : around.config().getLong(StreamsSettings.MAX_TASK_IDLE_MS.key());
         this.meters = new TaskMeters(around.metrics(), id);
-        this.changes = new HeldChanges(output, id.partition());
         this.drops = new DropSummary(id);
         this.stores = new TaskStores(this, sub, around);
+        this.changes = new HeldChanges(output, id.partition(), stores.waitingBytesMax());
         this.failures = new ExceptionHandlers(this, around.config());
     }
 
@@ -216,6 +218,7 @@ public final class StreamTask {
     }
 
     private void assemble() {
+        stores.followExpiries();
         assembly = new TaskNodes(this, sub);
         steps = assembly.steps();
         for (TopicPartition partition : inputs) {
@@ -439,6 +442,7 @@ public final class StreamTask {
     /// Returns the offsets to commit, or an empty map if nothing has happened since [#committed].
     public Map<TopicPartition, OffsetAndMetadata> committable() {
         if (!progressed) return Map.of();
+        times.forEach((key, time) -> notes.put(key, time.timeMs()));
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (PartitionInput inlet : inlets) {
             if (inlet.next() < 0) continue;
@@ -460,6 +464,11 @@ public final class StreamTask {
         assert !holdsChanges() : "the stores of " + id + " would be ahead of their changelogs";
         stores.logged(offsets);
         stores.persist();
+    }
+
+    /// Returns what has newly expired in the changelogs. All work of the task must be committed.
+    public Map<TopicPartition, ChangelogExpiry.Expired> expired() {
+        return stores.expired();
     }
 
     /// Returns the heap size of the stores' changes that are buffered until [#logged].
@@ -510,6 +519,8 @@ public final class StreamTask {
         inlets = new PartitionInput[0];
         ready.clear();
         notes.clear();
+        times.clear();
+        stores.forgetExpiries();
         punctuations.clear();
         now.streamTimeMs = -1;
         now.worker = null;

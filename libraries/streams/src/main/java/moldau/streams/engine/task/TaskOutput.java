@@ -27,6 +27,13 @@ public interface TaskOutput {
         return false;
     }
 
+    /// Waits until the brokers have answered all that was sent.
+    ///
+    /// @return false if a record has failed
+    default boolean awaitSent() {
+        return true;
+    }
+
     /// How many partitions a topic has.
     ///
     /// @throws moldau.streams.errors.StreamsException if there is no such topic

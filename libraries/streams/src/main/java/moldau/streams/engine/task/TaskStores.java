@@ -21,6 +21,7 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.engine.store.Cache;
+import moldau.streams.engine.store.Changelog;
 import moldau.streams.engine.store.CheckpointFiles;
 import moldau.streams.engine.store.CommittedReads;
 import moldau.streams.engine.store.CorruptStoreException;
@@ -69,6 +70,8 @@ final class TaskStores implements StoreContext {
     private final Map<TopicPartition, Long> logged = new HashMap<>();
     /// The files of the built-in persistent stores, by store name.
     private final Map<String, StoreFiles> files = new LinkedHashMap<>();
+    /// Of the window and session stores while the task is active, by store name.
+    private final Map<String, ChangelogExpiry> expiries = new HashMap<>();
     private final DistrustedStores distrusted;
     /// The offsets from Kafka Streams' checkpoint files. Set only while the stores are being opened.
     private Map<TopicPartition, Long> checkpointed;
@@ -346,6 +349,31 @@ final class TaskStores implements StoreContext {
         logged.putAll(offsets);
     }
 
+    /// Begins to follow what expires in the changelogs. The stores must be restored, and the offsets resumed.
+    void followExpiries() {
+        for (StreamTask.ChangelogState each : changelogs()) {
+            Changelog kind = sub.changelogs().get(each.store()).kind();
+            if (!kind.expires() || each.isSource()) continue;
+            // After a reset of the offsets, the stream time says nothing about the records that are there.
+            long writtenMs = task.now.streamTimeMs < 0 && each.lastOffset() >= 0
+                    ? task.now.wallClockMs : task.now.streamTimeMs;
+            expiries.put(each.store(), new ChangelogExpiry(each.store(), kind, task.notes, writtenMs));
+        }
+    }
+
+    void forgetExpiries() {
+        expiries.clear();
+    }
+
+    Map<TopicPartition, ChangelogExpiry.Expired> expired() {
+        if (expiries.isEmpty()) return Map.of();
+        Map<TopicPartition, ChangelogExpiry.Expired> all = new HashMap<>();
+        expiries.forEach((store, expiry) -> offsets(store).forEach((changelog, last) -> {
+            if (expiry.committed(last + 1) instanceof ChangelogExpiry.Expired its) all.put(changelog, its);
+        }));
+        return all;
+    }
+
     /// Makes stores durable up to the changelog offsets known.
     void commit() {
         for (StateStore store : stores.values()) {
@@ -392,6 +420,7 @@ final class TaskStores implements StoreContext {
         StorePosition position = logsPositions ? positions.get(store) : null;
         if (position != null) advance(position);
         assert key != null : "a change of " + store + " without a key cannot be compacted";
+        if (expiries.get(store) instanceof ChangelogExpiry expiry) expiry.logged(key, timestampMs);
         task.changes.log(
                 changelog.name(), key, value, timestampMs, position == null ? headers : position.stamp(headers));
     }

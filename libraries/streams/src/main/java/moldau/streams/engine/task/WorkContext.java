@@ -254,4 +254,10 @@ final class WorkContext implements ProcessorContext<Object, Object>,
     public long notedTime(String key) {
         return task.notes.getOrDefault(key, -1L);
     }
+
+    @Override
+    public OperatorTime operatorTime(String store) {
+        return task.times.computeIfAbsent(
+                CommitMetadata.key("moldau.time.", store), key -> new OperatorTime(notedTime(key)));
+    }
 }

@@ -35,17 +35,7 @@ public record SubTopology(int id, List<TopologyNode> nodes, Map<String, Topology
     /// @param kind what the store needs of it
     /// @param given settings that the program gave for it; they stand above the store's
     public record ChangelogTopic(
-            String name, boolean isSource, Changelog kind, Map<String, String> given) {
-        /// Settings for its creation.
-        ///
-        /// @param windowRetentionMs kept longer than the windows of the store:
-        ///     `windowstore.changelog.additional.retention.ms`
-        public Map<String, String> settings(long windowRetentionMs) {
-            Map<String, String> settings = new HashMap<>(kind.settings(windowRetentionMs));
-            settings.putAll(given);
-            return settings;
-        }
-    }
+            String name, boolean isSource, Changelog kind, Map<String, String> given) {}
 
     /// A topic between sub-topologies.
     ///

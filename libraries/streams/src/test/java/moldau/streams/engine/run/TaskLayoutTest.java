@@ -12,6 +12,8 @@ import moldau.client.TopicPartition;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
 import moldau.streams.TopologyDrafts;
+import moldau.streams.engine.store.Changelog;
+import moldau.streams.engine.topology.SubTopology.ChangelogTopic;
 import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.errors.TopologyException;
 import moldau.streams.processor.TaskId;
@@ -124,5 +126,19 @@ class TaskLayoutTest {
         Map<String, String> forEver = Map.of("retention.ms", "-1");
         assertEquals(forEver,
                 new TaskLayout.Made("changelog", 1, Map.of("retention.ms", "1000"), Map.of()).settings(forEver));
+    }
+
+    @Test
+    void aChangelogOfWindowsIsTrimmedUnlessItsRetentionIsSet() {
+        assertEquals(ChangelogTrimmer.RETENTION_MS, retention(Map.of(), Map.of(), TaskLayout.NOT_SET));
+        assertEquals("1005", retention(Map.of(), Map.of(), 5));
+        assertEquals("7", retention(Map.of("retention.ms", "7"), Map.of(), TaskLayout.NOT_SET));
+        assertEquals("-1", retention(Map.of(), Map.of("retention.ms", "-1"), TaskLayout.NOT_SET));
+        assertEquals("99000000", retention(Map.of(), Map.of("retention.ms", "99000000"), TaskLayout.NOT_SET));
+    }
+
+    private static String retention(Map<String, String> given, Map<String, String> forAll, long additionalMs) {
+        var topic = new ChangelogTopic("changelog", false, new Changelog(Changelog.Content.WINDOWS, 1_000), given);
+        return TaskLayout.Made.changelog(topic, 1, additionalMs).settings(forAll).get("retention.ms");
     }
 }

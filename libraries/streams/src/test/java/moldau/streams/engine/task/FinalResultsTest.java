@@ -19,11 +19,14 @@ import moldau.streams.StreamsBuilder;
 import moldau.streams.Topology;
 import moldau.streams.engine.task.WindowModel.Event;
 import moldau.streams.engine.task.WindowModel.Kind;
+import moldau.streams.kstream.Aggregator;
 import moldau.streams.kstream.EmitStrategy;
 import moldau.streams.kstream.Grouped;
 import moldau.streams.kstream.KGroupedStream;
+import moldau.streams.kstream.KStream;
 import moldau.streams.kstream.KTable;
 import moldau.streams.kstream.Materialized;
+import moldau.streams.kstream.Predicate;
 import moldau.streams.kstream.SessionWindows;
 import moldau.streams.kstream.SlidingWindows;
 import moldau.streams.kstream.Suppressed;
@@ -51,7 +54,9 @@ class FinalResultsTest {
 
     /// @param unitMs all times are multiples of it, so that records often fall exactly on the bounds of windows
     /// @param spareMs how much longer than needed the store keeps windows
-    private record Program(Variant variant, Emission emission, WindowModel windows, long unitMs, long spareMs) {}
+    /// @param isCogrouped whether the records reach the windows through two inputs
+    private record Program(
+            Variant variant, Emission emission, WindowModel windows, long unitMs, long spareMs, boolean isCogrouped) {}
 
     static Stream<Variant> variants() {
         return Stream.of(Kind.values()).flatMap(kind -> Stream.of(false, true)
@@ -72,24 +77,21 @@ class FinalResultsTest {
     }
 
     private static Program program(Variant variant, Random random) {
-        Emission emission = Emission.values()[Math.max(0, random.nextInt(5) - 2)];
-        boolean hasInclusiveEnd = variant.kind == Kind.SLIDING || variant.kind == Kind.SESSIONS;
+        Emission emission = Emission.values()[random.nextInt(3)];
         // The longer unit makes segments on disk expire.
-        long unitMs = random.nextBoolean() ? 4_000 : emission == Emission.ON_CLOSE ? 1 : 2;
+        long unitMs = random.nextBoolean() ? 4_000 : 1;
         long sizeMs = (1 + random.nextInt(8)) * unitMs;
-        // As in Kafka Streams, the other emissions take such a window for closed in the last millisecond of its grace.
-        if (hasInclusiveEnd && emission != Emission.ON_CLOSE) sizeMs++;
         long graceMs = random.nextBoolean() ? 0 : random.nextInt(8) * unitMs;
         long advanceMs = (1 + random.nextLong(sizeMs / unitMs)) * unitMs;
         long spareMs = random.nextInt(4) == 0 ? random.nextInt(20) * unitMs : 0;
         return new Program(variant, emission, new WindowModel(variant.kind, sizeMs, advanceMs, graceMs), unitMs,
-                spareMs);
+                spareMs, emission != Emission.ON_CLOSE && random.nextInt(3) == 0);
     }
 
     private static List<Event> events(Program program, Random random) {
         WindowModel windows = program.windows;
-        // Otherwise, as in Kafka Streams, a closed window that is still stored takes a late record after a restart.
-        boolean hasLateOnes = program.emission == Emission.ON_CLOSE && program.spareMs == 0;
+        // As in Kafka Streams, a late record joins a closed session that a longer retention has kept.
+        boolean hasLateOnes = program.variant.kind != Kind.SESSIONS || program.spareMs == 0;
         List<Event> events = new ArrayList<>();
         long nowMs = random.nextInt(4) == 0 ? 0 : 1_000 * program.unitMs;
         for (int number = 0; number < RECORDS; number++) {
@@ -142,9 +144,7 @@ class FinalResultsTest {
     }
 
     private static Map<String, String> results(Program program, List<String> sent) {
-        // As in Kafka Streams, suppress emits a sliding window again for each record in its last millisecond.
-        boolean mayRepeat = program.emission == Emission.LAST_UPDATE
-                || program.emission == Emission.SUPPRESSED && program.variant.kind == Kind.SLIDING;
+        boolean mayRepeat = program.emission == Emission.LAST_UPDATE;
         Map<String, String> results = new TreeMap<>();
         for (String each : sent) {
             String[] windowAndValue = each.substring("out:".length()).split("=");
@@ -158,8 +158,8 @@ class FinalResultsTest {
 
     private static Topology topology(Program program) {
         StreamsBuilder builder = new StreamsBuilder();
-        var table = aggregate(program,
-                builder.<String, String>stream("in").groupByKey(Grouped.with(Serdes.String(), Serdes.String())));
+        KStream<String, String> in = builder.stream("in");
+        var table = program.isCogrouped ? cogroup(program, in) : aggregate(program, grouped(in));
         if (program.emission == Emission.SUPPRESSED) {
             table = table.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()));
         }
@@ -168,27 +168,54 @@ class FinalResultsTest {
         return builder.build();
     }
 
+    private static KGroupedStream<String, String> grouped(KStream<String, String> events) {
+        return events.groupByKey(Grouped.with(Serdes.String(), Serdes.String()));
+    }
+
     private static KTable<Windowed<String>, String> aggregate(Program program, KGroupedStream<String, String> events) {
         WindowModel windows = program.windows;
-        Duration size = Duration.ofMillis(windows.sizeMs());
-        Duration grace = Duration.ofMillis(windows.graceMs());
         EmitStrategy strategy =
                 program.emission == Emission.ON_CLOSE ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
         return switch (windows.kind()) {
-            case TUMBLING -> events.windowedBy(TimeWindows.ofSizeAndGrace(size, grace)).emitStrategy(strategy)
+            case TUMBLING, HOPPING -> events.windowedBy(fixed(windows)).emitStrategy(strategy)
                     .reduce(FinalResultsTest::joined, stored(program));
-            case HOPPING -> events.windowedBy(
-                            TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(windows.advanceMs())))
-                    .emitStrategy(strategy).reduce(FinalResultsTest::joined, stored(program));
-            case SLIDING -> events.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace))
-                    .emitStrategy(strategy).reduce(FinalResultsTest::joined, stored(program));
-            case SESSIONS -> events.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace))
-                    .emitStrategy(strategy).reduce(FinalResultsTest::joined, stored(program));
+            case SLIDING -> events.windowedBy(sliding(windows)).emitStrategy(strategy)
+                    .reduce(FinalResultsTest::joined, stored(program));
+            case SESSIONS -> events.windowedBy(sessions(windows)).emitStrategy(strategy)
+                    .reduce(FinalResultsTest::joined, stored(program));
         };
     }
 
+    private static KTable<Windowed<String>, String> cogroup(Program program, KStream<String, String> in) {
+        Predicate<String, String> isRare = (_, number) -> Integer.parseInt(number) % 4 == 1;
+        Aggregator<String, String, String> adder = (_, number, numbers) -> joined(numbers, number);
+        var both = grouped(in.filter(isRare)).cogroup(adder).cogroup(grouped(in.filterNot(isRare)), adder);
+        WindowModel windows = program.windows;
+        return switch (windows.kind()) {
+            case TUMBLING, HOPPING -> both.windowedBy(fixed(windows)).aggregate(() -> "", stored(program));
+            case SLIDING -> both.windowedBy(sliding(windows)).aggregate(() -> "", stored(program));
+            case SESSIONS -> both.windowedBy(sessions(windows))
+                    .aggregate(() -> "", (_, one, other) -> joined(one, other), stored(program));
+        };
+    }
+
+    private static TimeWindows fixed(WindowModel windows) {
+        return TimeWindows.ofSizeAndGrace(Duration.ofMillis(windows.sizeMs()), Duration.ofMillis(windows.graceMs()))
+                .advanceBy(Duration.ofMillis(windows.kind() == Kind.HOPPING ? windows.advanceMs() : windows.sizeMs()));
+    }
+
+    private static SlidingWindows sliding(WindowModel windows) {
+        return SlidingWindows.ofTimeDifferenceAndGrace(
+                Duration.ofMillis(windows.sizeMs()), Duration.ofMillis(windows.graceMs()));
+    }
+
+    private static SessionWindows sessions(WindowModel windows) {
+        return SessionWindows.ofInactivityGapAndGrace(
+                Duration.ofMillis(windows.sizeMs()), Duration.ofMillis(windows.graceMs()));
+    }
+
     private static <S extends StateStore> Materialized<String, String, S> stored(Program program) {
-        var stored = Materialized.<String, String, S>as("windows").withStoreType(
+        var stored = Materialized.<String, String, S>as("windows").withKeySerde(Serdes.String()).withStoreType(
                 program.variant.isOnDisk ? BuiltInDslStoreSuppliers.ROCKS_DB : BuiltInDslStoreSuppliers.IN_MEMORY);
         if (program.spareMs > 0) {
             long sizesMs = program.windows.sizeMs() * (program.variant.kind == Kind.SLIDING ? 2 : 1);
@@ -201,7 +228,7 @@ class FinalResultsTest {
     private static String joined(String one, String other) {
         SortedSet<Integer> numbers = new TreeSet<>();
         for (String each : (one + "," + other).split(",")) {
-            if (!numbers.add(Integer.valueOf(each))) numbers.add(-1 - Integer.parseInt(each));
+            if (!each.isEmpty() && !numbers.add(Integer.valueOf(each))) numbers.add(-1 - Integer.parseInt(each));
         }
         return WindowModel.text(numbers);
     }

@@ -81,6 +81,19 @@ final class MortalTask implements AutoCloseable {
         }
     }
 
+    /// Deletes what the task says has expired. The task must have committed.
+    ///
+    /// @param searches whether a search by timestamp finds anything, which markers of transactions can prevent
+    void trim(boolean searches) {
+        task.expired().forEach((changelog, expired) -> {
+            var records = changelog().stream().filter(each -> each.topic().equals(changelog.topic())).toList();
+            long start = expired.start(records.stream()
+                    .filter(each -> searches && each.timestamp() >= expired.beforeMs())
+                    .mapToLong(ConsumerRecord::offset).findFirst().orElse(-1));
+            for (var each : records) if (each.offset() < start) removed.add(each.offset());
+        });
+    }
+
     void crash(boolean losesDisk) {
         if (losesDisk) task.closeAndWipe();
         else task.close(false);
