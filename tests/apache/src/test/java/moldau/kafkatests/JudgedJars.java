@@ -44,7 +44,7 @@ final class JudgedJars {
 
     private JudgedJars() {}
 
-    /// Writes the three jars into `folder`, and gives the whole class path.
+    /// Writes the jars into `folder`, and gives the whole class path.
     static String classPath(Path folder) throws IOException {
         Path standIns = home(JudgedJars.class);
         List<Path> all = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -56,6 +56,7 @@ final class JudgedJars {
         var path = new ArrayList<>(List.of(standIns,
                 write(folder.resolve("ours.jar"), probed(ours)),
                 write(folder.resolve("changed-tests.jar"), FailureWording.changedTests()),
+                write(folder.resolve("completed-tests.jar"), LostWindows.changedTests()),
                 write(folder.resolve("emptied.jar"), emptied(apaches))));
         all.stream().filter(each -> !each.equals(standIns) && !ours.contains(each) && !apaches.contains(each))
                 .forEach(path::add);
