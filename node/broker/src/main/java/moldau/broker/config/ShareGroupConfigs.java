@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
@@ -53,16 +52,6 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
     public Terms terms(String group) {
         ClusterImage now = image.get();
         return known.of(configs.layers(now), now.config(ConfigResource.group(group)));
-    }
-
-    /// Whether the topic or this broker sets a limit of time or size to the topic's records.
-    public boolean isRetentionSet(String topic) {
-        ClusterImage now = image.get();
-        var own = now.config(ConfigResource.topic(topic));
-        return own.has(TopicSettings.RETENTION_MS.key()) || own.has(TopicSettings.RETENTION_BYTES.key())
-                || Stream.of(BrokerLogSettings.LOG_RETENTION_MS, BrokerLogSettings.LOG_RETENTION_MINUTES,
-                        BrokerLogSettings.LOG_RETENTION_HOURS, BrokerLogSettings.LOG_RETENTION_BYTES)
-                        .anyMatch(configs.layers(now).effective()::isGiven);
     }
 
     /// The groups that have [Terms#hasDelays].

@@ -164,8 +164,8 @@ public final class QueueRetention implements RetentionHolds, Component {
         String group = header.getValue();
         UnclaimedJobs jobs = check.unclaimed.computeIfAbsent(header.getKey(), _ -> new UnclaimedJobs(partition, job));
         check.awaited = 1;
-        Disk spare = configs.isRetentionSet(partition.name().topic()) ? null : disks.apply(partition.directory());
-        search(partition, check, found -> jobs.find(group, schedulingOf(group), spare, check.deletableEnd, found));
+        Disk disk = disks.apply(partition.directory());
+        search(partition, check, found -> jobs.find(group, schedulingOf(group), disk, check.deletableEnd, found));
     }
 
     private void answered(Partition partition, Check check, long deletableEnd) {

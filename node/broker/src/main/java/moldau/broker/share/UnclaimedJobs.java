@@ -8,7 +8,8 @@ import moldau.base.Disk;
 import moldau.base.Guard;
 import moldau.base.Printable;
 import moldau.broker.partition.Partition;
-import moldau.broker.partition.Shard;
+import moldau.broker.partition.RetentionRoom;
+import moldau.log.LogSettings;
 import moldau.state.share.RecordTraits;
 import moldau.state.share.Scheduling;
 import org.slf4j.Logger;
@@ -25,7 +26,6 @@ final class UnclaimedJobs {
     private static final long NOTICE_MS = Duration.ofDays(7).toMillis();
     private static final long WARNING_INTERVAL_MS = Duration.ofHours(1).toMillis();
     private static final int PROBE_BYTES = 16 << 20;
-    private static final double DISK_USED_MAX = 0.7;
 
     private final Partition partition;
     private final Guard guard;
@@ -42,36 +42,36 @@ final class UnclaimedJobs {
     }
 
     /// @param group one of those with this header, for the warning
-    /// @param spare the partition's disk if nobody has set its retention, otherwise null
+    /// @param disk the one that has the partition
     /// @param found gets the offset before which records may go
-    void find(String group, Scheduling scheduling, Disk spare, long expiredEnd, LongConsumer found) {
+    void find(String group, Scheduling scheduling, Disk disk, long expiredEnd, LongConsumer found) {
         var wanted = QueueHold.wanted(partition, scheduling);
         new DelayedJobSearch(partition, wanted, expiredEnd, guard, result -> {
             RecordTraits job = result.job();
-            whenRoomIsKnown(job == null ? null : spare, hasRoom -> {
-                boolean stays = job != null && waitsFor(job, group, scheduling, hasRoom);
-                searchedEnd = stays ? job.offset() : expiredEnd;
+            Consumer<Boolean> decide = hasRoom -> {
+                searchedEnd = job != null && waitsFor(job, group, scheduling, hasRoom) ? job.offset() : expiredEnd;
                 found.accept(searchedEnd);
-            });
+            };
+            if (job == null || partition.isGone() || hasSizeLimit() || !settings().retentionAge().isDefault()) {
+                decide.accept(false);
+            } else {
+                RetentionRoom.measure(partition.shard(), partition.directory(), disk, guard, decide);
+            }
         }).unlessNoHeaderIn(PROBE_BYTES).from(searchedEnd);
     }
 
-    private void whenRoomIsKnown(Disk disk, Consumer<Boolean> then) {
-        if (disk == null) {
-            then.accept(false);
-            return;
-        }
-        var hasRoom = new boolean[1];
-        Shard shard = partition.shard();
-        shard.work(partition).run(this, () -> hasRoom[0] = disk.usableBytes() > (1 - DISK_USED_MAX) * disk.totalBytes(),
-                shard.loop(), guard.done(failure -> then.accept(failure != null || hasRoom[0])));
+    private LogSettings settings() {
+        return partition.log().settings();
+    }
+
+    /// A size limit protects the disk, so it is exceeded as briefly as can be.
+    private boolean hasSizeLimit() {
+        return settings().retentionBytes() >= 0;
     }
 
     private boolean waitsFor(RecordTraits job, String group, Scheduling scheduling, boolean hasRoom) {
         long wallMs = partition.shard().wallMs();
-        // A size limit protects the disk, so it is exceeded as briefly as can be.
-        boolean hasSizeLimit = partition.log().settings().retentionBytes() >= 0;
-        if (deadlineWallMs == 0) deadlineWallMs = wallMs + (hasSizeLimit ? QueueHold.GRACE_MS : NOTICE_MS);
+        if (deadlineWallMs == 0) deadlineWallMs = wallMs + (hasSizeLimit() ? QueueHold.GRACE_MS : NOTICE_MS);
         boolean waits = hasRoom || wallMs < deadlineWallMs;
         if (partition.isLeader() && (waits != wasWaiting || wallMs - warnedWallMs >= WARNING_INTERVAL_MS)) {
             warnedWallMs = wallMs;

@@ -19,6 +19,7 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.RetentionHolds;
+import moldau.broker.partition.RetentionRoom;
 import moldau.broker.partition.Shard;
 import moldau.state.UnreadOffsets;
 import moldau.state.cluster.ClusterDelta;
@@ -83,12 +84,12 @@ public final class ReaderHolds implements RetentionHolds, Component {
         long nowMs = shard.clock().nowMs();
         if (end > it.offset()) {
             LOG.warn("Retention deletes records of {} that group {} has not read, because {} is more than {}% full",
-                    partition.name(), it.groupId(), partition.directory().path(), ReaderTable.USED_PERCENT_MAX);
+                    partition.name(), it.groupId(), partition.directory().path(), RetentionRoom.USED_PERCENT_MAX);
         } else if (!warnedMs.containsKey(partition) || nowMs - warnedMs.get(partition) >= WARNING_MS) {
             warnedMs.put(partition, nowMs);
             LOG.warn("Records of {} have expired, and are kept for group {}, which is at offset {}. They are deleted"
                     + " after twice the retention, or when the disk is {}% full", partition.name(), it.groupId(),
-                    it.offset(), ReaderTable.USED_PERCENT_MAX);
+                    it.offset(), RetentionRoom.USED_PERCENT_MAX);
         }
     }
 
@@ -145,15 +146,10 @@ public final class ReaderHolds implements RetentionHolds, Component {
 
         private void measure(LogDir directory) {
             awaited++;
-            Disk disk = disks.apply(directory);
-            boolean[] hasRoom = new boolean[1];
-            shard.work(directory).run(null,
-                    () -> hasRoom[0] = ReaderTable.hasRoom(disk.usedBytes(), disk.usableBytes()), shard.loop(),
-                    failure -> job.run(() -> {
-                        if (failure != null) shard.broken(directory, failure);
-                        if (hasRoom[0]) roomy.add(directory);
-                        arrived();
-                    }));
+            RetentionRoom.measure(shard, directory, disks.apply(directory), job, hasRoom -> {
+                if (hasRoom) roomy.add(directory);
+                arrived();
+            });
         }
 
         private void ask(int broker, List<Uuid> topics) {

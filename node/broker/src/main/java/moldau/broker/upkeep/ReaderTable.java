@@ -11,17 +11,11 @@ import moldau.wire.message.DescribeClusterResponse.UnreadOffset;
 /// | nobody reads the partition | all |
 /// | otherwise | those that all have read |
 final class ReaderTable {
-    static final int USED_PERCENT_MAX = 70;
-
     /// @param knowsGroups whether this broker leads the partition, and all coordinators have answered
     /// @param unread of the reader that is furthest behind; null if there is none
     record Facts(boolean hasRoom, boolean knowsGroups, UnreadOffset unread) {}
 
     private ReaderTable() {}
-
-    static boolean hasRoom(long usedBytes, long usableBytes) {
-        return usedBytes < (usedBytes + usableBytes) / 100 * USED_PERCENT_MAX;
-    }
 
     static long deletableBefore(Facts facts, long expiredEnd) {
         long end = !facts.hasRoom ? expiredEnd

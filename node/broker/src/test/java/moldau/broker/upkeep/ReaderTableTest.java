@@ -27,10 +27,4 @@ class ReaderTableTest {
 
         assertEquals(end, ReaderTable.deletableBefore(facts, EXPIRED_END));
     }
-
-    @ParameterizedTest
-    @CsvSource({"699,301,true", "700,300,false", "0,0,false", "1000,9223372036854774807,true"})
-    void aDiskHasRoomBelowSeventyPercent(long usedBytes, long usableBytes, boolean hasRoom) {
-        assertEquals(hasRoom, ReaderTable.hasRoom(usedBytes, usableBytes));
-    }
 }

@@ -95,9 +95,10 @@ class DelayedJobsKeptTest extends TieredNodeFixture {
         assertEquals(1, earliest());
     }
 
-    @Test
-    void aRetentionThatNobodyHasSetWaitsForTheFirstWorkerBeyondAWeek() {
-        beginWithoutWorker("segment.ms=500", "moldau.share.not.before.header=at");
+    @ParameterizedTest
+    @ValueSource(strings = {"segment.ms=500", "segment.ms=500 retention.bytes=-1"})
+    void aRetentionThatNobodyHasSetWaitsForTheFirstWorkerBeyondAWeek(String settings) {
+        beginWithoutWorker(settings, "moldau.share.not.before.header=at");
         universe.run(2 * SECOND);
         send(0, "expires");
         send(clients.clock().wallMs() + Duration.ofDays(300).toMillis(), "renewal");
