@@ -119,8 +119,8 @@ public final class GroupSettings {
                     .note("Whether a record waits until the earlier ones of its key are finished."));
     public static final Setting<Long> MOLDAU_SHARE_TTL_MS =
             TABLE.add(ofLong("moldau.share.ttl.ms", -1).atLeast(-1).internal()
-                    .note("The age from which a record becomes a dead letter instead of being delivered; -1 means "
-                            + "never."));
+                    .note("The age from which a record is no longer delivered; -1 means never. It is discarded, "
+                            + "unless it has failed before or the group names a dead-letter topic."));
 
     private GroupSettings() {}
 }

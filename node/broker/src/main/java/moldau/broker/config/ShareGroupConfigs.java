@@ -9,6 +9,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.group.share.ShareLimits;
 import moldau.state.share.DeliveryRules;
+import moldau.state.share.DeliveryRules.LettersFor;
 import moldau.state.share.Scheduling;
 
 /// Caches the effective settings of each share group (KIP-932) under the current metadata. Groups without overrides
@@ -74,8 +75,8 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
         Settings broker = layers.effective();
         Settings group = GroupConfigs.effective(layers, own);
         String deadLetterTopic = group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
-        boolean keepsDeadLetters =
-                !deadLetterTopic.isEmpty() || !group.isGiven(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
+        LettersFor letters = !group.isGiven(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME) ? LettersFor.FAILURES
+                : deadLetterTopic.isEmpty() ? LettersFor.NONE : LettersFor.ALL;
         Scheduling scheduling = scheduling(group);
         boolean hasDelays = !scheduling.notBeforeHeader().isEmpty()
                 || scheduling.backoffMs() > 0 && group.isGiven(GroupSettings.MOLDAU_SHARE_RETRY_BACKOFF_MS);
@@ -89,7 +90,7 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
                 GroupBounds.within(broker, group, GroupSettings.SHARE_RECORD_LOCK_DURATION_MS),
                 GroupBounds.within(broker, group, GroupSettings.SHARE_DELIVERY_COUNT_LIMIT),
                 GroupBounds.within(broker, group, GroupSettings.SHARE_PARTITION_MAX_RECORD_LOCKS),
-                group.get(GroupSettings.SHARE_RENEW_ACKNOWLEDGE_ENABLE), keepsDeadLetters, scheduling);
+                group.get(GroupSettings.SHARE_RENEW_ACKNOWLEDGE_ENABLE), letters, scheduling);
         return new Terms(limits, rules, group.get(GroupSettings.SHARE_ISOLATION_LEVEL).equals("read_committed"),
                 group.get(GroupSettings.SHARE_AUTO_OFFSET_RESET),
                 hasDelays, new Letters(deadLetterTopic, copying(group)));

@@ -27,7 +27,7 @@ record TraitsReader(Scheduling scheduling, long wallMs, boolean keepsDeadLetters
     static final long DELAY_MS_MAX = Duration.ofDays(3_653).toMillis();
 
     /// In place of a time: the header has none that is valid.
-    private static final long INVALID = -2;
+    private static final long INVALID = RecordTraits.INVALID_TIME;
     /// In place of a time: the record's headers are too large to be read.
     private static final long UNSEEN = -3;
     private static final int TIME_BYTES_MAX = 64;
@@ -94,7 +94,7 @@ record TraitsReader(Scheduling scheduling, long wallMs, boolean keepsDeadLetters
         // The timestamp counts too, so that a broker whose clock has fallen back by years gives up no jobs.
         boolean isTooFar = headerMs - DELAY_MS_MAX > Math.max(wallMs, at.timestamp());
         boolean isMistimed = keepsDeadLetters && (headerMs == INVALID || isTooFar);
-        long notBeforeMs = isMistimed ? Batch.NO_TIMESTAMP : Math.max(Batch.NO_TIMESTAMP, headerMs);
+        long notBeforeMs = isMistimed ? INVALID : Math.max(Batch.NO_TIMESTAMP, headerMs);
         // A record does not age while it waits for its time. One without a timestamp has no age.
         long bornMs = Math.max(at.timestamp(), notBeforeMs);
         boolean isExpired = scheduling.ttlMs() >= 0 && bornMs >= 0 && wallMs - bornMs > scheduling.ttlMs();

@@ -225,9 +225,9 @@ public final class Acquisition {
         return switch (isWorthAnEntry(record) ? backlog.upcoming().offer(record, source, nowMs) : NOT_INDEXED) {
             case INDEXED -> Machine.NEVER;
             case LATER -> dueMs == OffsetRun.AT_ONCE && backlog.upcoming().isTooSmallFor(partition.unfinishedCount())
-                    ? handOut(offset, key, false) : nowMs + record.dueInMs();
+                    ? handOut(record, key, false) : nowMs + record.dueInMs();
             case NOT_INDEXED -> dueMs != OffsetRun.AT_ONCE ? dueMs
-                    : handOut(offset, hasTurn ? key : RecordTraits.NO_KEY, isGivenUp);
+                    : handOut(record, hasTurn ? key : RecordTraits.NO_KEY, isGivenUp);
         };
     }
 
@@ -246,11 +246,12 @@ public final class Acquisition {
     /// Delivers a due record for the first time or gives it up, unless a limit holds it back.
     ///
     /// @return when the [Backlog] is to have it read again
-    private long handOut(long offset, long key, boolean isGivenUp) {
+    private long handOut(RecordTraits record, long key, boolean isGivenUp) {
+        long offset = record.offset();
         if (partition.isFull(offset, rules)) return nowMs;
         if (!partition.mayFinish(offset, offset)) return partition.holdBack();
         if (!isGivenUp) return takeNew(offset, offset, key) ? Machine.NEVER : nowMs;
-        partition.giveUp(partition.add(offset, offset, key), rules);
+        partition.giveUp(record, key, rules);
         return Machine.NEVER;
     }
 
@@ -269,7 +270,7 @@ public final class Acquisition {
         for (UpcomingRecord.Loaded each : chosen) {
             RecordTraits record = each.traits();
             if (partition.isFull(record.offset(), rules)) backlog.dropUpcoming();
-            long againMs = handOut(record.offset(), keyOf(record), record.isExpired());
+            long againMs = handOut(record, keyOf(record), record.isExpired());
             if (againMs != Machine.NEVER) backlog.readAgainAt(record.offset(), againMs);
             else if (!record.isExpired()) batches.add(each.batch());
         }

@@ -6,9 +6,31 @@ package moldau.state.share;
 /// @param deliveriesMax `share.delivery.count.limit`
 /// @param locksMax `share.partition.max.record.locks`: how far beyond the first unfinished record others are given
 /// @param mayRenew `share.renew.acknowledge.enable`
-/// @param keepsDeadLetters whether what is given up goes to a topic
-public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean mayRenew, boolean keepsDeadLetters,
+public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean mayRenew, LettersFor letters,
         Scheduling scheduling) {
+    /// Which of the records that are given up become dead letters. The others are discarded.
+    public enum LettersFor {
+        NONE,
+        /// All but those that outlive their time to live before their first delivery. Whoever sets that time wants to
+        /// be rid of them: their letters would hold up the fresh records, and a replay would run them after all.
+        FAILURES,
+        ALL
+    }
+
+    /// Whether a record that is rejected, or reaches the delivery limit, becomes a dead letter.
+    public boolean keepsDeadLetters() {
+        return letters != LettersFor.NONE;
+    }
+
+    /// Whether a record that is given up before its first delivery becomes a dead letter.
+    boolean keepsUndelivered(RecordTraits record) {
+        return switch (letters) {
+            case NONE -> false;
+            case FAILURES -> record.notBeforeMs() == RecordTraits.INVALID_TIME;
+            case ALL -> true;
+        };
+    }
+
     /// Returns how many records may be redelivered together after `deliveries` attempts, if `lotSize` were first
     /// delivered together. One of them may be crashing consumers, so from half the delivery limit on the groups shrink,
     /// and the last attempt is made alone.

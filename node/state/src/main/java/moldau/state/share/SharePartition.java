@@ -607,6 +607,12 @@ public final class SharePartition {
         settle(run, rules.keepsDeadLetters() ? DeliveryState.ARCHIVING : DeliveryState.ARCHIVED);
     }
 
+    /// Gives up a record that was never delivered.
+    void giveUp(RecordTraits record, long key, DeliveryRules rules) {
+        settle(add(record.offset(), record.offset(), key),
+                rules.keepsUndelivered(record) ? DeliveryState.ARCHIVING : DeliveryState.ARCHIVED);
+    }
+
     private void settle(OffsetRun run, DeliveryState state) {
         assert !run.state.isFinished() : run.batch();
         boolean endsUnknownKey = state != DeliveryState.AVAILABLE && isHeldOutOfOrder(run.first);

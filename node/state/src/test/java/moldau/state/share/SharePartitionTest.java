@@ -1,24 +1,23 @@
 package moldau.state.share;
 
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import moldau.state.share.DeliveryRules.LettersFor;
 import moldau.wire.Uuid;
 import moldau.wire.WireWriter;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.HexFormat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// How many records a member gets, and the bytes that Apache Kafka's share coordinator writes.
 final class SharePartitionTest {
-    private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, false, Scheduling.NONE);
+    private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, LettersFor.NONE, Scheduling.NONE);
     private static final DeliveryRules BY_KEY =
-            new DeliveryRules(30_000, 5, 2_000, true, false, new Scheduling(0, 0, "", true, -1));
+            new DeliveryRules(30_000, 5, 2_000, true, LettersFor.NONE, new Scheduling(0, 0, "", true, -1));
     private static final RecordTraits.Source OWN_KEYS = at -> new RecordTraits(at, 1 + at, -1, 0, false);
     private static final int ROOM_BYTES = 100_000;
 
@@ -93,7 +92,7 @@ final class SharePartitionTest {
 
     @Test
     void aRecordThatWaitsDoesNotStopThoseFarBehindIt() {
-        var rules = new DeliveryRules(30_000, 5, 100, true, false, new Scheduling(0, 0, "at", false, -1));
+        var rules = new DeliveryRules(30_000, 5, 100, true, LettersFor.NONE, new Scheduling(0, 0, "at", false, -1));
         for (long expected = 1; expected < 50_000; expected += 100 - expected % 100) {
             var acquisition = acquisition(rules, new Acquisition.Demand("m", 1, false, 500));
             long first = acquisition.nextOffset();
@@ -128,7 +127,7 @@ final class SharePartitionTest {
 
     @Test
     void aMarkerIsHandedOutOnceAndNeverBecomesADeadLetter() {
-        var rules = new DeliveryRules(30_000, 2, 100, true, true, Scheduling.NONE);
+        var rules = new DeliveryRules(30_000, 2, 100, true, LettersFor.ALL, Scheduling.NONE);
         var demand = new Acquisition.Demand("m", 10, false, 10);
 
         assertTrue(acquisition(rules, demand).offerMarker(0));
@@ -140,9 +139,24 @@ final class SharePartitionTest {
         assertEquals(List.of(), partition.nextDeadLetters(10));
     }
 
+    @ParameterizedTest
+    @CsvSource({"NONE, ''", "FAILURES, 1", "ALL, 0 1"})
+    void anExpiredRecordBecomesADeadLetterOnlyInANamedTopic(LettersFor letters, String offsets) {
+        var rules = new DeliveryRules(30_000, 5, 100, true, letters, new Scheduling(0, 0, "at", false, 1_000));
+        var acquisition = acquisition(rules, new Acquisition.Demand("m", 10, false, 10));
+
+        acquisition.offer(0, 2,
+                at -> new RecordTraits(at, RecordTraits.NO_KEY, at == 1 ? RecordTraits.INVALID_TIME : -1, 0, at < 2));
+
+        assertEquals(List.of(new StateBatch(2, 2, DeliveryState.ACQUIRED, 1)), acquisition.acquired());
+        assertEquals(offsets, String.join(" ", partition.nextDeadLetters(10).stream()
+                .flatMapToLong(each -> LongStream.rangeClosed(each.first(), each.last())).mapToObj(Long::toString)
+                .toList()));
+    }
+
     @Test
     void orderThatIsSwitchedOnWaitsForWhatMembersHold() {
-        var ordered = new DeliveryRules(30_000, 5, 100, true, false, new Scheduling(0, 0, "", true, -1));
+        var ordered = new DeliveryRules(30_000, 5, 100, true, LettersFor.NONE, new Scheduling(0, 0, "", true, -1));
         take(1, false, 10);
 
         assertEquals(SharePartition.NOTHING, partition.nextOffset(ordered));

@@ -10,11 +10,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import moldau.wire.Uuid;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import moldau.state.share.Acknowledgement.Kind;
+import moldau.state.share.DeliveryRules.LettersFor;
+import moldau.wire.Uuid;
 
 /// One partition worked off by members that accept, reject, release, renew, dawdle and die, while leaders come and
 /// go and old ones do not know it. It checks what a queue promises:
@@ -56,7 +54,7 @@ final class SimulatedQueue {
         this.random = random;
         this.states = states;
         this.key = new SharePartitionKey("g", Uuid.TWO, partition);
-        this.rules = new DeliveryRules(1_000, 4, 20, true, true, random.nextInt(3) == 0 ? Scheduling.NONE
+        this.rules = new DeliveryRules(1_000, 4, 20, true, LettersFor.ALL, random.nextInt(3) == 0 ? Scheduling.NONE
                 : new Scheduling(random.nextInt(2) * 100, 300, random.nextBoolean() ? "at" : "", random.nextBoolean(),
                         random.nextBoolean() ? 0 : -1));
         initialize();

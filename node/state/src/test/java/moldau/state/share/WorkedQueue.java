@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import moldau.state.share.DeliveryRules.LettersFor;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.WireWriter;
@@ -49,7 +50,7 @@ final class WorkedQueue {
     private int epoch;
 
     WorkedQueue(Scheduling scheduling, QueueMemory memory) {
-        this.rules = new DeliveryRules(30_000, 5, 2_000, true, false, scheduling);
+        this.rules = new DeliveryRules(30_000, 5, 2_000, true, LettersFor.NONE, scheduling);
         this.account = memory.open();
         ask(new ShareStateRequest.Initialize(KEY, 1, 0));
         restart();

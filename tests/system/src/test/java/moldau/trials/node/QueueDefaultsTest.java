@@ -207,6 +207,25 @@ class QueueDefaultsTest {
     }
 
     @Test
+    void aJobThatOutlivesItsTimeToLiveBecomesADeadLetterOnlyInANamedTopic() throws Exception {
+        start();
+        set("careful", TOPIC_NAME, "dlq.stale");
+        try (var producer = producer(Map.of())) {
+            producer.send(new ProducerRecord<>(JOBS, 0, 1L, null, "stale"));
+            producer.send(new ProducerRecord<>(JOBS, "bad"));
+        }
+
+        for (String group : List.of(GROUP, "careful")) {
+            set(group, "moldau.share.ttl.ms", "3600000");
+            assertEquals(List.of("bad"), work(group, JOBS, 1, _ -> AcknowledgeType.REJECT));
+            awaitStart(group, JOBS, 2);
+        }
+
+        assertEquals(List.of("1 bad"), letters(LETTERS, 1));
+        assertEquals(List.of("0 stale", "1 bad"), letters("dlq.stale", 2));
+    }
+
+    @Test
     void aLetterHasItsJobOnlyIfAllItsReadersMayReadTheJob() throws Exception {
         start("authorizer.class.name", AccessSettings.STANDARD_AUTHORIZER, "super.users", "User:ANONYMOUS");
         allow("User:ann", AclOperation.READ, JOBS);
