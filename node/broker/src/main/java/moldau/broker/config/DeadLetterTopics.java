@@ -23,6 +23,9 @@ public record DeadLetterTopics(ConfigLayers layers, ClusterImage image) {
     private static final long RETENTION_MS_MIN = Duration.ofDays(30).toMillis();
     /// What a letter may add to its record. The largest part is the group's name, which can have 32 KiB.
     private static final int HEADERS_BYTES_MAX = 64 << 10;
+    /// The limit of the first job's topic is not enough. Letters are not compressed, the group may read other topics,
+    /// and their limits may rise.
+    private static final int LETTER_BYTES = 16 << 20;
 
     /// Whether a topic takes dead letters.
     public static boolean isEnabled(ClusterImage image, String topic) {
@@ -74,7 +77,8 @@ public record DeadLetterTopics(ConfigLayers layers, ClusterImage image) {
         Map<String, String> own = image.config(ConfigResource.topic(source)).toMap();
         Settings jobs = TopicConfigs.effective(layers, own);
         long retentionMs = jobs.get(TopicSettings.RETENTION_MS);
-        long bytesMax = (long) jobs.get(TopicSettings.MAX_MESSAGE_BYTES) + HEADERS_BYTES_MAX;
+        long bytesMax = Math.max((long) jobs.get(TopicSettings.MAX_MESSAGE_BYTES) + HEADERS_BYTES_MAX,
+                Math.min(LETTER_BYTES, layers.effective().get(BrokerSettings.SOCKET_REQUEST_MAX_BYTES) / 2));
         var configs = new ArrayList<>(List.of(
                 config(TopicSettings.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE, true),
                 config(TopicSettings.MESSAGE_TIMESTAMP_TYPE, "CreateTime"),

@@ -29,6 +29,8 @@ final class DeadLetterBatch {
     /// The log is read on the event loop, so one batch of letters reads it only so often, and about so much of it.
     private static final int READS_MAX = 100;
     private static final int READ_BYTES_MAX = 1 << 20;
+    /// Only a single letter makes a batch larger than this, whatever the topic takes.
+    private static final int FILL_BYTES = 1 << 20;
 
     private final Partition source;
     private final String group;
@@ -68,7 +70,7 @@ final class DeadLetterBatch {
     /// @return the offset up to which all dead records have a letter
     private long append(BatchBuilder builder, long last, long bytesMax) {
         long wallMs = source.shard().clock().wallMs();
-        long left = bytesMax;
+        long left = Math.min(bytesMax, FILL_BYTES);
         for (StateBatch range : dead) {
             for (long offset = range.first(); offset <= Math.min(range.last(), last); offset++) {
                 List<Header> headers = headers(offset, range.deliveries());
@@ -78,7 +80,7 @@ final class DeadLetterBatch {
                 if (original != null) headers = withOwn(original, headers, bytesMax);
                 long size = BatchBuilder.sizeMaxOf(key, value, headers);
                 if (size > left && builder.count() > 0) return offset - 1;
-                builder.append(wallMs, size > left ? null : key, size > left ? null : value, headers);
+                builder.append(wallMs, size > bytesMax ? null : key, size > bytesMax ? null : value, headers);
                 left -= size;
             }
         }
@@ -94,7 +96,7 @@ final class DeadLetterBatch {
 
     /// @return the offset up to which the dead records have been looked for in the log
     private long readOriginals(int bytesMax) {
-        room = bytesMax;
+        room = Math.min(bytesMax, FILL_BYTES);
         long covered = dead.getFirst().first() - 1;
         for (int reads = 0; reads < READS_MAX && room >= 0 && readBytes < READ_BYTES_MAX; reads++) {
             long next = nextDead(covered + 1);

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// How many records a member gets, and the bytes that Apache Kafka's share coordinator writes.
 final class SharePartitionTest {
-    private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, LettersFor.NONE, Scheduling.NONE);
+    private static final DeliveryRules RULES =
+            new DeliveryRules(30_000, 5, 100, true, LettersFor.NONE, Scheduling.NONE);
     private static final DeliveryRules BY_KEY =
             new DeliveryRules(30_000, 5, 2_000, true, LettersFor.NONE, new Scheduling(0, 0, "", true, -1));
     private static final RecordTraits.Source OWN_KEYS = at -> new RecordTraits(at, 1 + at, -1, 0, false);

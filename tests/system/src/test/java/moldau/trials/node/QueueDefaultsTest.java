@@ -113,6 +113,24 @@ class QueueDefaultsTest {
     }
 
     @Test
+    void lettersHaveJobsThatAreLargerThanTheFirstTopicsLimit() throws Exception {
+        start();
+        admin.createTopics(List.of(new NewTopic("scans", 1, (short) 1)
+                .configs(Map.of("max.message.bytes", "10485760")))).all().get();
+        String large = "x".repeat(3 << 20);
+        try (var producer = producer(Map.of("max.request.size", "10485760", "compression.type", "gzip"))) {
+            producer.send(new ProducerRecord<>(JOBS, large)).get();
+        }
+        try (var producer = producer(Map.of("max.request.size", "10485760"))) {
+            producer.send(new ProducerRecord<>("scans", large)).get();
+        }
+
+        for (String topic : List.of(JOBS, "scans")) work(GROUP, topic, 1, _ -> AcknowledgeType.REJECT);
+
+        assertTrue(List.of("0 " + large, "0 " + large).equals(letters(LETTERS, 2)), "both letters have their jobs");
+    }
+
+    @Test
     void scatteredRejectionsEachGetOneLetter() throws Exception {
         start();
         send(JOBS, IntStream.range(0, 3_000).mapToObj(each -> "" + each).toList());
