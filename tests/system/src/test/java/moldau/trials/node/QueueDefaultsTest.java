@@ -261,6 +261,26 @@ class QueueDefaultsTest {
         assertEquals(List.of("0 secret"), letters("dlq.watched-on-purpose", 1));
     }
 
+    @Test
+    void eachLetterGoesByTheReadersOfItsOwnTopicAtItsOwnTime() throws Exception {
+        start("authorizer.class.name", AccessSettings.STANDARD_AUTHORIZER, "super.users", "User:ANONYMOUS");
+        admin.createTopics(List.of(new NewTopic("salaries", 1, (short) 1))).all().get();
+        allow("User:eve", AclOperation.READ, JOBS);
+        allow("User:eve", AclOperation.READ, "dlq.");
+
+        for (String topic : List.of(JOBS, "salaries")) {
+            send(topic, List.of("of " + topic));
+            work(GROUP, topic, 1, _ -> AcknowledgeType.REJECT);
+            awaitStart(GROUP, topic, 1);
+        }
+        admin.createAcls(List.of(new AclBinding(new ResourcePattern(ResourceType.TOPIC, JOBS, PatternType.LITERAL),
+                new AccessControlEntry("User:eve", "*", AclOperation.READ, AclPermissionType.DENY)))).all().get();
+        send(JOBS, List.of("after the denial"));
+        work(GROUP, JOBS, 1, _ -> AcknowledgeType.REJECT);
+
+        assertEquals(List.of("0 of jobs", "0 null", "1 null"), letters(LETTERS, 3));
+    }
+
     /// Without an ACL on the cluster, this producer has `ClusterAction`, as a broker does.
     @Test
     void aBrokerNeedsNoAclToWriteDeadLetters() throws Exception {
