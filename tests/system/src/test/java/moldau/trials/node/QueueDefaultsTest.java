@@ -113,6 +113,24 @@ class QueueDefaultsTest {
     }
 
     @Test
+    void lettersHaveJobsThatAreLargerThanTheFirstTopicsLimit() throws Exception {
+        start();
+        admin.createTopics(List.of(new NewTopic("scans", 1, (short) 1)
+                .configs(Map.of("max.message.bytes", "10485760")))).all().get();
+        String large = "x".repeat(3 << 20);
+        try (var producer = producer(Map.of("max.request.size", "10485760", "compression.type", "gzip"))) {
+            producer.send(new ProducerRecord<>(JOBS, large)).get();
+        }
+        try (var producer = producer(Map.of("max.request.size", "10485760"))) {
+            producer.send(new ProducerRecord<>("scans", large)).get();
+        }
+
+        for (String topic : List.of(JOBS, "scans")) work(GROUP, topic, 1, _ -> AcknowledgeType.REJECT);
+
+        assertTrue(List.of("0 " + large, "0 " + large).equals(letters(LETTERS, 2)), "both letters have their jobs");
+    }
+
+    @Test
     void scatteredRejectionsEachGetOneLetter() throws Exception {
         start();
         send(JOBS, IntStream.range(0, 3_000).mapToObj(each -> "" + each).toList());
@@ -207,6 +225,25 @@ class QueueDefaultsTest {
     }
 
     @Test
+    void aJobThatOutlivesItsTimeToLiveBecomesADeadLetterOnlyInANamedTopic() throws Exception {
+        start();
+        set("careful", TOPIC_NAME, "dlq.stale");
+        try (var producer = producer(Map.of())) {
+            producer.send(new ProducerRecord<>(JOBS, 0, 1L, null, "stale"));
+            producer.send(new ProducerRecord<>(JOBS, "bad"));
+        }
+
+        for (String group : List.of(GROUP, "careful")) {
+            set(group, "moldau.share.ttl.ms", "3600000");
+            assertEquals(List.of("bad"), work(group, JOBS, 1, _ -> AcknowledgeType.REJECT));
+            awaitStart(group, JOBS, 2);
+        }
+
+        assertEquals(List.of("1 bad"), letters(LETTERS, 1));
+        assertEquals(List.of("0 stale", "1 bad"), letters("dlq.stale", 2));
+    }
+
+    @Test
     void aLetterHasItsJobOnlyIfAllItsReadersMayReadTheJob() throws Exception {
         start("authorizer.class.name", AccessSettings.STANDARD_AUTHORIZER, "super.users", "User:ANONYMOUS");
         allow("User:ann", AclOperation.READ, JOBS);
@@ -222,6 +259,26 @@ class QueueDefaultsTest {
         assertEquals(List.of("0 secret"), letters(LETTERS, 1));
         assertEquals(List.of("0 null"), letters("dlq.watched", 1));
         assertEquals(List.of("0 secret"), letters("dlq.watched-on-purpose", 1));
+    }
+
+    @Test
+    void eachLetterGoesByTheReadersOfItsOwnTopicAtItsOwnTime() throws Exception {
+        start("authorizer.class.name", AccessSettings.STANDARD_AUTHORIZER, "super.users", "User:ANONYMOUS");
+        admin.createTopics(List.of(new NewTopic("salaries", 1, (short) 1))).all().get();
+        allow("User:eve", AclOperation.READ, JOBS);
+        allow("User:eve", AclOperation.READ, "dlq.");
+
+        for (String topic : List.of(JOBS, "salaries")) {
+            send(topic, List.of("of " + topic));
+            work(GROUP, topic, 1, _ -> AcknowledgeType.REJECT);
+            awaitStart(GROUP, topic, 1);
+        }
+        admin.createAcls(List.of(new AclBinding(new ResourcePattern(ResourceType.TOPIC, JOBS, PatternType.LITERAL),
+                new AccessControlEntry("User:eve", "*", AclOperation.READ, AclPermissionType.DENY)))).all().get();
+        send(JOBS, List.of("after the denial"));
+        work(GROUP, JOBS, 1, _ -> AcknowledgeType.REJECT);
+
+        assertEquals(List.of("0 of jobs", "0 null", "1 null"), letters(LETTERS, 3));
     }
 
     /// Without an ACL on the cluster, this producer has `ClusterAction`, as a broker does.
