@@ -209,26 +209,24 @@ class ConsumerDefaultsTest {
         assertEquals(4, committed());
     }
 
+    /// Another member of the new group may have committed first, or the broker may have given it an empty log's start.
     @Test
-    void aNewGroupBeginsAtTheEndAlsoBesideAnEmptyPartition() throws Exception {
-        admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(2))).all().get();
-        admin.alterConsumerGroupOffsets("g", Map.of(ADDED, new OffsetAndMetadata(0))).all().get();
+    void aPartitionThatIsOlderThanTheGroupBeginsAtItsEndWhateverOtherOffsetsThereAre() throws Exception {
+        addPartition();
+        commit(10);
         try (var consumer = consumer("group.id", "g")) {
-            consumer.subscribe(List.of("orders"));
-            assertEquals(10, positionOnceAssigned(consumer, ORDERS));
+            consumer.assign(List.of(ADDED));
+            assertEquals(2, consumer.position(ADDED));
         }
     }
 
-    /// The group's first offset comes after the partition was added, so no broker has given it a position there.
-    @ParameterizedTest
-    @CsvSource({"client.id, default, 0", "auto.offset.reset, latest, 2"})
-    void aGroupThatReadsATopicBeginsItsOtherPartitionsAtTheirStart(String key, String value, long position)
-            throws Exception {
-        addPartition();
+    @Test
+    void aPartitionThatIsAddedWhileTheGroupIsStoppedIsReadFromItsStart() throws Exception {
         commit(10);
-        try (var consumer = consumer("group.id", "g", key, value)) {
-            consumer.assign(List.of(ADDED));
-            assertEquals(position, consumer.position(ADDED));
+        addPartition();
+        try (var consumer = consumer("group.id", "g")) {
+            consumer.subscribe(List.of("orders"));
+            assertEquals(List.of("first", "second"), nextValues(consumer));
         }
     }
 

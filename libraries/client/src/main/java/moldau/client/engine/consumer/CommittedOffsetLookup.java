@@ -2,17 +2,14 @@ package moldau.client.engine.consumer;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.engine.ConsumerContext;
-import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.ClientEvent;
@@ -42,12 +39,7 @@ public final class CommittedOffsetLookup {
             if (each.wantsCommitted && !each.asking && nowMs >= each.notBeforeMs) missing.add(each);
         }
         if (missing.isEmpty()) return;
-        send(missing, request(missing), found -> resume(missing, found));
-    }
-
-    /// @param taker gets the response's offsets on the consumer's thread
-    private void send(List<ReadPosition> missing, OffsetFetchRequest request,
-            Consumer<Map<TopicPartition, OffsetFetchResponse.GroupPartition>> taker) {
+        OffsetFetchRequest request = request(missing);
         for (ReadPosition each : missing) each.asking = true;
         coordinator.find().whenComplete((at, unfound) -> {
             if (unfound != null) {
@@ -58,7 +50,7 @@ public final class CommittedOffsetLookup {
             context.links().ask(role, request, OffsetCommitter.BY_NAME_MAX).whenComplete((answer, why) -> {
                 if (why instanceof Unreachable) coordinator.forget(at);
                 context.inbox().add(why != null ? () -> failed(missing, why)
-                        : () -> answered(at, missing, (OffsetFetchResponse) answer, taker));
+                        : () -> answered(at, missing, (OffsetFetchResponse) answer));
             });
         });
     }
@@ -77,8 +69,7 @@ public final class CommittedOffsetLookup {
                 OffsetFetchRequest.Group.DEFAULT.withGroupId(context.groupId()).withTopics(rows)));
     }
 
-    private void answered(Endpoint at, List<ReadPosition> missing, OffsetFetchResponse answer,
-            Consumer<Map<TopicPartition, OffsetFetchResponse.GroupPartition>> taker) {
+    private void answered(Endpoint at, List<ReadPosition> missing, OffsetFetchResponse answer) {
         var found = new HashMap<TopicPartition, OffsetFetchResponse.GroupPartition>();
         for (var group : answer.groups()) {
             if (group.errorCode() != Errors.NONE) {
@@ -92,12 +83,11 @@ public final class CommittedOffsetLookup {
                 }
             }
         }
-        taker.accept(found);
+        resume(missing, found);
     }
 
     private void resume(List<ReadPosition> missing, Map<TopicPartition, OffsetFetchResponse.GroupPartition> found) {
         Refused refusal = null;
-        var unread = new ArrayList<ReadPosition>();
         var resumed = new LinkedHashMap<TopicPartition, Long>();
         for (ReadPosition each : missing) {
             each.asking = false;
@@ -116,9 +106,9 @@ public final class CommittedOffsetLookup {
                 // The offset counts the records of this topic, and means nothing in a successor of the same name.
                 each.fetched();
                 resumed.put(each.partition, row.committedOffset());
-            } else if (fetcher.hasDefaultReset()) {
-                unread.add(each);
             } else {
+                // The group's other offsets say nothing about this partition: another member of a new group may just
+                // have committed its first. The broker gives an offset where a partition is newer than the group.
                 each.wantsCommitted = false;
             }
         }
@@ -126,31 +116,7 @@ public final class CommittedOffsetLookup {
             context.log().tell(ClientEvent.POSITION_SET,
                     "Reading goes on at the offsets that group " + context.groupId() + " has committed: " + resumed);
         }
-        if (!unread.isEmpty()) send(unread, requestForAll(), all -> beginUnread(unread, all));
         if (refusal != null) throw refusal;
-    }
-
-    private OffsetFetchRequest requestForAll() {
-        return OffsetFetchRequest.DEFAULT.withGroups(List.of(
-                OffsetFetchRequest.Group.DEFAULT.withGroupId(context.groupId()).withTopics(null)));
-    }
-
-    /// A group that has read some of a topic reads the topic's other partitions from their start, because they may
-    /// have been added since. Offset 0 is no sign of reading: a group gets that in an empty partition when it begins.
-    private void beginUnread(List<ReadPosition> unread, Map<TopicPartition, OffsetFetchResponse.GroupPartition> all) {
-        var read = new HashSet<String>();
-        all.forEach((partition, row) -> {
-            if (row.committedOffset() > 0) read.add(partition.topic());
-        });
-        for (ReadPosition each : unread) {
-            each.asking = false;
-            if (!each.wantsCommitted) continue;
-            // An offset that was committed between the two requests is asked for again, as a stable one.
-            if (all.get(each.partition) instanceof OffsetFetchResponse.GroupPartition row
-                    && row.committedOffset() >= 0) holdBack(each);
-            else if (read.contains(each.partition.topic())) each.begin(AdminOffsets.EARLIEST);
-            else each.wantsCommitted = false;
-        }
     }
 
     private void failed(List<ReadPosition> missing, Throwable why) {
