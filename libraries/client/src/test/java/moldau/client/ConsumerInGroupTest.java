@@ -302,6 +302,23 @@ class ConsumerInGroupTest {
         assertEquals(List.of("1", "2", "3"), told);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1", "6, 2"})
+    void aRebalanceWaitsForCommitsWhileTheyAreTaken(int stallSeconds, int generationAtLastCommit) {
+        readAll("classic", "partition.assignment.strategy", "cooperative-sticky");
+        for (int i = 1; i <= 1_000; i++) commit(i);
+
+        consumer.subscribe(List.of("t", "other"));
+        while (group.taken.size() < 1_000) {
+            group.first.mute(true);
+            pollFor(stallSeconds);
+            group.first.mute(false);
+            for (int before = group.taken.size(); group.taken.size() == before;) universe.run(SECOND / 100_000);
+        }
+
+        assertEquals(generationAtLastCommit, group.generation);
+    }
+
     @Test
     void aCommitByNameDoesNotReachTheSuccessorOfItsTopic() {
         group.first.offer(Api.OFFSET_COMMIT, 9);

@@ -55,6 +55,7 @@ public final class OffsetCommitter {
     /// Whether sending waits for a search, a check of the topics or a backoff.
     private boolean isHeldUp;
     private volatile boolean isClosing;
+    private volatile long lastTakenMs = Long.MIN_VALUE;
     private Throwable thrownAtClose;
 
     public OffsetCommitter(
@@ -127,6 +128,11 @@ public final class OffsetCommitter {
         synchronized (queue) {
             return queue.areDone(count);
         }
+    }
+
+    /// When the group has last taken a commit.
+    long lastTakenMs() {
+        return lastTakenMs;
     }
 
     /// Waits until all commits are answered, also those that callbacks make meanwhile, and tells of them.
@@ -390,6 +396,7 @@ public final class OffsetCommitter {
         short error = failure instanceof Refused refused ? refused.code() : Errors.NONE;
         if (failure instanceof Unreachable || CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
         if (error != Errors.NONE) member.commitRefused(error, sent);
+        if (failure == null) lastTakenMs = links.nowMs();
         boolean again = failure != null && !refusal.isTopicGone && isWorthRepeating(commit, failure, error);
         if (error != Errors.NONE) logRefusal(error, failure, again);
         synchronized (queue) {

@@ -46,7 +46,7 @@ public final class PartitionHandover implements HeldPartitions {
     /// The number of the last automatic commit, and of the last commit that the next generation waits for.
     private long lastAutomatic;
     private long lastAwaited = NONE;
-    private long awaitedUntilMs;
+    private long awaitedSinceMs;
 
     public PartitionHandover(ConsumerContext context, RecordFetcher fetcher) {
         this.context = context;
@@ -188,7 +188,7 @@ public final class PartitionHandover implements HeldPartitions {
     public boolean awaitsCommits() {
         if (lastAwaited == NONE) {
             lastAwaited = committer.count();
-            awaitedUntilMs = nowMs() + COMMIT_MS_MAX;
+            awaitedSinceMs = nowMs();
         }
         if (holdsRecordsBack()) return true;
         lastAwaited = NONE;
@@ -197,7 +197,14 @@ public final class PartitionHandover implements HeldPartitions {
 
     /// While commits are awaited no records are handed out, since they would lead to more commits.
     public boolean holdsRecordsBack() {
-        return lastAwaited != NONE && nowMs() < awaitedUntilMs && !committer.areDone(lastAwaited);
+        return lastAwaited != NONE && nowMs() < awaitedUntilMs() && !committer.areDone(lastAwaited);
+    }
+
+    /// Each commit waits for the coordinator's disk, so a long row of them takes its time. The wait goes on while they
+    /// are taken, but leaves the member half of the time that the group gives it for a rebalance.
+    private long awaitedUntilMs() {
+        long longestMs = Math.max(COMMIT_MS_MAX, context.settings().get(ConsumerSettings.MAX_POLL_INTERVAL_MS) / 2);
+        return Math.min(awaitedSinceMs + longestMs, Math.max(awaitedSinceMs, committer.lastTakenMs()) + COMMIT_MS_MAX);
     }
 
     private void timed(Timed what, Runnable call) {
