@@ -341,7 +341,7 @@ class DataCommandsTest extends CommandsOnNode {
             assertTrue(remark.contains("an open transaction holds them back"), remark);
             Said export = say("", "consume", "bids", "--from-beginning", "--exit", "-o", "csv", "--columns", "_value");
             assertEquals("_value\ncommitted\n", export.out());
-            assertTrue(export.err().contains("an open transaction holds them back"), export.err());
+            assertTrue(export.err().contains("their transactions are open or aborted"), export.err());
         }
     }
 

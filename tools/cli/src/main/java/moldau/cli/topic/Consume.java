@@ -11,6 +11,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
@@ -141,8 +142,13 @@ public final class Consume {
         cluster.prefer(OFFSET_RESET, hasEnd ? "none" : "earliest");
         try (PlainConsumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
-            Map<TopicPartition, Long> to = to(reading.terminal, given, admin, consumer, partitions, span);
-            if (to != null && span.to() == null) reading.explainEnds(to, ends);
+            Map<TopicPartition, Long> to = !hasEnd ? null : new TreeMap<>(
+                    span.to() == null ? ends : Span.offsets(reading.terminal, admin, partitions, span.to()));
+            // Of several partitions some may never reach the end of a range, so there it is not waited for by default.
+            if (to != null && (given.has("--exit") || partitions.size() > 1 && !given.has("--follow"))) {
+                ends.forEach((each, end) -> to.merge(each, end, Math::min));
+                reading.transactions = new TransactionWait(reading.terminal, consumer, admin);
+            }
             if (to != null && span.from() instanceof Span.Point.At(long asked)) {
                 from.forEach((each, first) -> reading.explainDeleted(each, asked, first));
             }
@@ -172,20 +178,6 @@ public final class Consume {
         }
     }
 
-    /// Where to stop in each partition; null to go on. Of several partitions some may never reach the end of a range,
-    /// so there it is not waited for unless that is asked.
-    private static Map<TopicPartition, Long> to(Terminal terminal, Arguments given, ClusterAdmin admin,
-            PlainConsumer consumer, List<TopicPartition> partitions, Span span) {
-        if (span.to() == null && !given.has("--exit")) return null;
-        Map<TopicPartition, Long> to = span.to() == null
-                ? new TreeMap<>() : Span.offsets(terminal, admin, partitions, span.to());
-        if (given.has("--exit") || partitions.size() > 1 && !given.has("--follow")) {
-            // The consumer's end: for a reader of committed records it lies before any transaction that is open.
-            consumer.endOffsets(partitions).forEach((each, end) -> to.merge(each, end, Math::min));
-        }
-        return to;
-    }
-
     private static void asMember(Reading reading, Arguments given, ClusterClients cluster, Wanted wanted, Span span,
             Map<String, String> settings) {
         if (wanted.pattern() == null) wanted.words().forEach(cluster::topic);
@@ -210,11 +202,9 @@ public final class Consume {
                 return;
             }
             while (!isMember[0] && reading.goesOn()) reading.poll(consumer, JOINING_WAIT);
-            Map<TopicPartition, Long> ends = cluster.admin().offsets().at(List.copyOf(consumer.assignment()),
-                    AdminOffsets.LATEST);
-            Map<TopicPartition, Long> to = consumer.endOffsets(consumer.assignment());
-            reading.explainEnds(to, ends);
-            reading.until(consumer, to);
+            reading.transactions = new TransactionWait(reading.terminal, consumer, cluster.admin());
+            reading.until(consumer, new TreeMap<>(
+                    cluster.admin().offsets().at(List.copyOf(consumer.assignment()), AdminOffsets.LATEST)));
         }
     }
 
@@ -226,6 +216,8 @@ public final class Consume {
         private long left;
         private Map<TopicPartition, Long> from = Map.of();
         private boolean resetsByItself;
+        /// Null unless the reading stops at the ends that the partitions had when it began, or before them.
+        private TransactionWait transactions;
 
         Reading(Terminal terminal, RecordPrinter printer, Stopping stopping, long max) {
             this.terminal = terminal;
@@ -241,15 +233,6 @@ public final class Consume {
 
         void say(String line) {
             terminal.err().println(line);
-        }
-
-        /// @param written the ends of the partitions, as they were before `to` was asked for
-        void explainEnds(Map<TopicPartition, Long> to, Map<TopicPartition, Long> written) {
-            to.forEach((each, end) -> {
-                if (end >= written.getOrDefault(each, end)) return;
-                say("% " + each + ": offsets " + end + " to " + (written.get(each) - 1) + " are left out, because an"
-                        + " open transaction holds them back");
-            });
         }
 
         void explainDeleted(TopicPartition partition, long wanted, long first) {
@@ -292,6 +275,17 @@ public final class Consume {
                 List<Received> records = next(consumer);
                 if (records.isEmpty()) Output.endIfUnread();
                 print(consumer, records, to);
+                if (records.isEmpty() && transactions != null) checkTransactions(to);
+            }
+        }
+
+        private void checkTransactions(Map<TopicPartition, Long> to) {
+            try {
+                transactions.check(to);
+            } catch (Failure e) {
+                // A group commits what was read, also the records that wait for the header of a CSV file.
+                printer.pause();
+                throw e;
             }
         }
 
