@@ -115,7 +115,8 @@ sections:
           [pinned](controllers.md#pinned-leaders), and `…/start/<partition>` has the offset and the leader epoch of a
           deletion that a replica has missed. `node/<id>/replicas`, `node/<id>/minimum` and `minimum` say who has set
           those defaults, `durability` and `topic/<topic id>/durability` have the highest broker epoch at the last change
-          of `moldau.durability`, and `adopted` says that the topics of 1.0.0 are marked.
+          of `moldau.durability`, and `adopted` says that the topics of 1.0.0 are marked. `topic/<topic id>/first-epoch`
+          has the leader epoch in which a [recreated topic](retention.md#recreated-topics) has begun.
         apache: It keeps and ignores them.
 
   - title: Stored settings
@@ -690,6 +691,10 @@ sections:
         since: 2.0.0
         purpose: The minimum is 2 by default, and by nobody's choice.
         apache: It takes 2 for the topic's own setting.
+      - names: [A group's offset in the topic `deleted:name:<name>`]
+        since: 2.0.0
+        purpose: The group has read a deleted topic of that name, and gets the start of the next one.
+        apache: It lists the offset until that expires.
       - names: [A base offset above 0 in a batch for `_schemas`]
         since: 0.3.0
         purpose: The batch is appended only if the log ends at that offset minus one.

@@ -93,6 +93,7 @@ final class GroupRouting {
     }
 
     private static Client client(Request request, MemberLink member) {
-        return new Client(request.clientId(), "/" + request.host(), request.version(), member, request.matchable());
+        return new Client(request.clientId(), "/" + request.host(), request.version(), request.client().openedNanos(),
+                member, request.matchable());
     }
 }

@@ -196,8 +196,9 @@ public final class GroupCoordinatorSettings {
     public static final Setting<Boolean> MOLDAU_GROUP_INITIAL_OFFSETS_ENABLE =
             TABLE.add(ofBoolean("moldau.group.initial.offsets.enable", true).internal()
                     .note("Whether a group that reads a topic gets the log's start as its offset in a partition that "
-                            + "is new or empty, or has deleted the records at its offset. With `false`, "
-                            + "`auto.offset.reset` decides there, as in Apache Kafka."));
+                            + "is new or empty, or has deleted the records at its offset, and whether a recreated "
+                            + "topic begins in a higher leader epoch. With `false`, `auto.offset.reset` decides "
+                            + "there, as in Apache Kafka."));
 
     private GroupCoordinatorSettings() {}
 

@@ -249,7 +249,7 @@ public final class ClientConnection implements Connection.Events, Guard {
         return first;
     }
 
-    long openedNanos() {
+    public long openedNanos() {
         return openedNanos;
     }
 

@@ -65,7 +65,7 @@ public final class GroupCoordinators implements Component {
     /// @param host as Kafka shows it: a slash and the address
     /// @param member the connection of a member, whose end will be reported to [#closed]; else null
     /// @param matchable which topics a regular expression may match for this client
-    public record Client(String clientId, String host, int version, MemberLink member,
+    public record Client(String clientId, String host, int version, long connectedNanos, MemberLink member,
             BiPredicate<ClusterImage, String> matchable) {}
 
     /// @param reconnectsAtOnce whether the client has said that it replaces a closed connection at once
@@ -210,7 +210,7 @@ public final class GroupCoordinators implements Component {
         Caller.Connection connection = client.member() == null || client.member().presence().isGone() ? null
                 : new Caller.Connection(client.member().presence(), client.member().reconnectsAtOnce());
         var caller = new Caller(client.clientId(), client.host(), client.version(),
-                shard.clock().nowMs(), shard.clock().wallMs(), connection,
+                shard.clock().nowMs(), shard.clock().wallMs(), client.connectedNanos(), connection,
                 topic -> client.matchable().test(shard.image(), topic));
         coordinators.ask(partition, reply, machine -> owed -> question.ask(machine, caller, owed));
     }

@@ -9,6 +9,7 @@ import moldau.broker.partition.Shard;
 import moldau.log.LogSettings;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.FirstEpochs;
 import moldau.state.cluster.KeptTopic;
 import moldau.state.cluster.KeptTopicIndex;
 import moldau.state.cluster.KeptTopics;
@@ -51,6 +52,14 @@ final class TopicsOfShard implements Topics {
     public long retentionMs(String name) {
         LogSettings log = tunings.of(name, shard.image()).log();
         return log.deletes() && log.retentionMs() >= 0 ? log.retentionMs() : Long.MAX_VALUE;
+    }
+
+    @Override
+    public int firstLeaderEpoch(String name, int index) {
+        TopicImage topic = shard.image().topic(name);
+        int first = FirstEpochs.of(shard.image(), topic.id());
+        // Apache Kafka's controller adds partitions in epoch 0.
+        return topic.partition(index).leaderEpoch() < first ? 0 : first;
     }
 
     @Override

@@ -88,8 +88,9 @@ final class Assignments {
         return Problem.NONE;
     }
 
-    /// A new partition: those alive are in sync, the first of them leads.
-    static PartitionRecord record(Scene scene, Uuid topic, int index, Ids replicas) {
+    /// A new partition: those alive are in sync, the first of them leads. Its partition epoch is always 0, by which
+    /// brokers know that no earlier log of it is missing.
+    static PartitionRecord record(Scene scene, Uuid topic, int index, Ids replicas, int leaderEpoch) {
         Ids isr = replicas.where(scene.image()::isActive);
         assert !isr.isEmpty();
         boolean directories = scene.image().metadataVersion() >= Features.METADATA_3_7_IV2;
@@ -99,7 +100,7 @@ final class Assignments {
                 .withReplicas(replicas.toList())
                 .withIsr(isr.toList())
                 .withLeader(isr.get(0))
-                .withLeaderEpoch(0)
+                .withLeaderEpoch(leaderEpoch)
                 .withPartitionEpoch(0)
                 .withDirectories(directories ? scene.directories(replicas) : List.of());
     }

@@ -179,15 +179,16 @@ public record ClusterImage(
             check(topic.name().equals(entry.getKey()), topic.name());
             check(topicsById.get(topic.id()) == topic, topic.name());
             check(topic.partitionCount() > 0, topic.name() + " has no partition");
+            int firstEpoch = FirstEpochs.of(this, topic.id());
             for (int i = 0; i < topic.partitionCount(); i++) {
-                check(topic.partition(i), topic.name() + "-" + i);
+                check(topic.partition(i), firstEpoch, topic.name() + "-" + i);
             }
         }
         for (var entry : brokers) check(entry.getValue().id() == entry.getKey(), "broker id");
         check(nextProducerId >= 0, "next producer id " + nextProducerId);
     }
 
-    private void check(PartitionImage partition, String name) {
+    private void check(PartitionImage partition, int firstEpoch, String name) {
         check(partition != null, name + " is missing");
         check(!partition.replicas().isEmpty(), name + " has no replica");
         check(!partition.replicas().hasDuplicates(), name + " replicas " + partition.replicas());
@@ -202,7 +203,7 @@ public record ClusterImage(
         check(partition.directories().size() == partition.replicas().size(),
                 name + " directories");
         check(partition.leaderEpoch() >= 0, name + " leader epoch");
-        check(partition.partitionEpoch() >= partition.leaderEpoch(), name + " partition epoch");
+        check(partition.partitionEpoch() >= partition.leaderEpoch() - firstEpoch, name + " partition epoch");
     }
 
     private static void check(boolean promise, String what) {

@@ -10,6 +10,7 @@ import moldau.wire.record.MetadataRecord;
 ///
 /// ```text
 ///   topic/<topic id>/fitted               FittedTopics
+///   topic/<topic id>/first-epoch          FirstEpochs
 ///   topic/<topic id>/writers              TopicWriters
 ///   topic/<topic id>/start/<partition>    DeletedRecords
 ///   topic/<topic id>/durability           PastDurability

@@ -68,6 +68,7 @@ import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.NoOpRecord;
 import moldau.wire.record.RegisterBrokerRecord;
+import moldau.wire.record.RemoveTopicRecord;
 
 /// The active controller: decides what the next metadata records are. Its memory is the image;
 /// every node folds the same records into the same one.
@@ -95,6 +96,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private final Leases leases;
     private final Suspects suspects;
     private final DeletionProgress deletions;
+    private final FirstEpochs firstEpochs;
     private final LogComparison comparison;
     private final CrashedReplicas crashed = new CrashedReplicas();
     private final PlannedChanges planned = new PlannedChanges();
@@ -128,6 +130,7 @@ public final class Controller implements Machine<MetadataRecord> {
         this.leases = new Leases(limits.leaseMs(), limits.nodeId());
         this.suspects = new Suspects(leases);
         this.deletions = new DeletionProgress(leases);
+        this.firstEpochs = new FirstEpochs(from);
         this.comparison = new LogComparison(leases, crashed);
         this.supported = Features.supported(limits.unstable());
     }
@@ -155,6 +158,9 @@ public final class Controller implements Machine<MetadataRecord> {
 
     @Override
     public void apply(MetadataRecord record, long offset) {
+        if (record instanceof RemoveTopicRecord it && fold.image().topic(it.topicId()) instanceof TopicImage topic) {
+            firstEpochs.deleted(topic.name(), topic.nextLeaderEpoch());
+        }
         fold.apply(record);
         fold.forgetTouched();
         planned.applied(record);
@@ -364,7 +370,7 @@ public final class Controller implements Machine<MetadataRecord> {
 
     public Decision<MetadataRecord, CreateTopicsResponse> createTopics(
             CreateTopicsRequest request, Predicate<String> mayDescribeConfigs, Vetting vetting) {
-        return new TopicCreation(scene(), deletions, request, mayDescribeConfigs, vetting).decide();
+        return new TopicCreation(scene(), deletions, firstEpochs, mayDescribeConfigs, vetting).decide(request);
     }
 
     public Decision<MetadataRecord, DeleteTopicsResponse> deleteTopics(

@@ -79,8 +79,9 @@ final class PartitionCreation {
             case Assignments.Assigned.To(List<Ids> replicas) -> {
                 Problem problem = vetting.vet(new Vetting.OfPartitions(more));
                 if (!problem.isNone()) yield problem;
+                int epoch = FirstEpochs.of(scene.image(), topic.id());
                 for (int i = 0; i < more; i++) {
-                    records.add(Assignments.record(scene, topic.id(), had + i, replicas.get(i)));
+                    records.add(Assignments.record(scene, topic.id(), had + i, replicas.get(i), epoch));
                 }
                 yield Problem.NONE;
             }

@@ -29,24 +29,24 @@ final class TopicCreation {
 
     private final Scene scene;
     private final DeletionProgress deletions;
-    private final CreateTopicsRequest request;
+    private final FirstEpochs firstEpochs;
     private final Predicate<String> mayDescribeConfigs;
     private final Vetting vetting;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    TopicCreation(Scene scene, DeletionProgress deletions, CreateTopicsRequest request,
+    TopicCreation(Scene scene, DeletionProgress deletions, FirstEpochs firstEpochs,
             Predicate<String> mayDescribeConfigs, Vetting vetting) {
         this.scene = scene;
         this.deletions = deletions;
-        this.request = request;
+        this.firstEpochs = firstEpochs;
         this.mayDescribeConfigs = mayDescribeConfigs;
         this.vetting = vetting;
     }
 
-    Decision<MetadataRecord, CreateTopicsResponse> decide() {
+    Decision<MetadataRecord, CreateTopicsResponse> decide(CreateTopicsRequest request) {
         var counts = new LinkedHashMap<String, Integer>();
         for (var topic : request.topics()) counts.merge(topic.name(), 1, Integer::sum);
-        boolean tooMany = partitionsAsked() > PARTITIONS_PER_REQUEST_MAX;
+        boolean tooMany = partitionsAsked(request) > PARTITIONS_PER_REQUEST_MAX;
         var results = new ArrayList<CreateTopicsResponse.Topic>();
         for (var topic : request.topics()) {
             Integer count = counts.remove(topic.name());
@@ -66,7 +66,7 @@ final class TopicCreation {
                 ? Decision.answer(response) : Decision.of(records, response);
     }
 
-    private long partitionsAsked() {
+    private long partitionsAsked(CreateTopicsRequest request) {
         long sum = 0;
         for (var topic : request.topics()) {
             int count = topic.assignments().isEmpty()
@@ -237,8 +237,10 @@ final class TopicCreation {
         Uuid id = newId();
         new FittedTopics(scene).fitMinimum(name, replicas.getFirst().size(), configs);
         addTopic(id, name, configs, records);
+        int epoch = firstEpochs.choose(scene, name, configs);
+        FirstEpochs.store(id, epoch, records);
         for (int i = 0; i < replicas.size(); i++) {
-            records.add(Assignments.record(scene, id, i, replicas.get(i)));
+            records.add(Assignments.record(scene, id, i, replicas.get(i), epoch));
         }
         if (isFitted(topic)) FittedTopics.created(id, replicas.getFirst().size(), records);
         var result = CreateTopicsResponse.Topic.DEFAULT

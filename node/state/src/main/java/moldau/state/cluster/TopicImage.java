@@ -56,4 +56,11 @@ public final class TopicImage {
     public String toString() {
         return name + " " + id + " " + Arrays.toString(partitions);
     }
+
+    /// An epoch above those of all its partitions.
+    int nextLeaderEpoch() {
+        int max = 0;
+        for (int i = 0; i < partitionCount(); i++) max = Math.max(max, partition(i).leaderEpoch());
+        return max + 1;
+    }
 }

@@ -34,14 +34,10 @@ final class TopicKeeping {
     }
 
     static void keep(ClusterImage image, TopicImage topic, long wallMs, long keepMs, List<MetadataRecord> to) {
-        int leaderEpochMax = 0;
-        for (int i = 0; i < topic.partitionCount(); i++) {
-            leaderEpochMax = Math.max(leaderEpochMax, topic.partition(i).leaderEpoch());
-        }
         long brokerEpochMax = -1;
         for (var each : image.brokers()) brokerEpochMax = Math.max(brokerEpochMax, each.getValue().epoch());
         KeptTopics.store(image, topic, new KeptTopic(topic.id(), topic.name(), wallMs, wallMs + keepMs,
-                topic.partitionCount(), leaderEpochMax + 1, brokerEpochMax), to);
+                topic.partitionCount(), topic.nextLeaderEpoch(), brokerEpochMax), to);
     }
 
     /// Takes the reports of a broker. A report about an earlier deletion of the same topic changes nothing.

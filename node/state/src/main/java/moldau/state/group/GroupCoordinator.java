@@ -42,9 +42,10 @@ import moldau.state.group.offsets.Commits;
 import moldau.state.group.offsets.Deletions;
 import moldau.state.group.offsets.Expiry;
 import moldau.state.group.offsets.Fetches;
+import moldau.state.group.offsets.FormerTopics;
 import moldau.state.group.offsets.KeptOffsets;
-import moldau.state.group.offsets.LogStarts;
 import moldau.state.group.offsets.LaterPartitions;
+import moldau.state.group.offsets.LogStarts;
 import moldau.state.group.offsets.Offsets;
 import moldau.state.group.offsets.RunningGroups;
 import moldau.state.group.share.ShareErrands;
@@ -126,6 +127,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final Deletions deletions;
     private final Expiry expiry;
     private final KeptOffsets keptOffsets;
+    private final FormerTopics formerTopics;
     private final LaterPartitions laterPartitions;
     private final LogStarts logStarts;
     private final RunningGroups running;
@@ -184,6 +186,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         fetches = new Fetches(groups, offsets, topics);
         deletions = new Deletions(groups, offsets, topics);
         expiry = new Expiry(limits, groups, offsets, topics);
+        formerTopics = new FormerTopics(offsets, topics);
         laterPartitions = new LaterPartitions(groups, offsets, topics);
         logStarts = new LogStarts(groups, offsets, topics);
         running = new RunningGroups(groups, offsets, topics);
@@ -429,11 +432,15 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public Decision<GroupRecord, Boolean> topicsDeleted(Set<String> names) {
         // If a write fails, a tick tries again.
         offsetsDeadlineMs = 0;
-        List<GroupRecord> moves = keptOffsets.moves();
+        List<GroupRecord> moves = withNotes(keptOffsets.moves());
         if (!moves.isEmpty()) return Decision.first(moves, () -> topicsDeleted(names)).divisible();
         List<GroupRecord> records = deletions.deletedTopics(names);
         boolean areAll = records.size() < GroupLimits.RECORDS_MAX;
-        return Decision.first(records, () -> areAll ? settleOffsets() : topicsDeleted(names)).divisible();
+        return Decision.first(withNotes(records), () -> areAll ? settleOffsets() : topicsDeleted(names)).divisible();
+    }
+
+    private List<GroupRecord> withNotes(List<GroupRecord> changes) {
+        return limits.givesOffsets() ? FormerTopics.withNotes(changes, lastWallMs) : changes;
     }
 
     private Decision<GroupRecord, Boolean> settleOffsets() {
@@ -445,8 +452,9 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     /// The next records that bring the offsets in line with the topics.
     private List<GroupRecord> dueOffsets() {
-        List<GroupRecord> moves = keptOffsets.moves();
-        return !moves.isEmpty() || !limits.givesOffsets() ? moves : laterPartitions.missing(lastWallMs);
+        List<GroupRecord> due = withNotes(keptOffsets.moves());
+        if (due.isEmpty() && limits.givesOffsets()) due = laterPartitions.missing(lastWallMs);
+        return due.isEmpty() ? formerTopics.obsolete(GroupLimits.RECORDS_MAX) : due;
     }
 
     @Override

@@ -13,6 +13,7 @@ final class TestRules implements ConfigRules {
     boolean isMinInSyncGiven = true;
     boolean adoptsTopics;
     boolean topicDeletion = true;
+    boolean givesOffsets;
     String minIsr = "1";
     String uncleanElection = "false";
 
@@ -80,6 +81,7 @@ final class TestRules implements ConfigRules {
             case Scene.MIN_ISR -> minIsr;
             case "unclean.leader.election.enable" -> uncleanElection;
             case "cleanup.policy" -> "delete";
+            case FirstEpochs.ENABLED -> Boolean.toString(givesOffsets);
             default -> null;
         };
     }

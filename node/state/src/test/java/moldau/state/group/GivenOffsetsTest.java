@@ -16,12 +16,15 @@ import moldau.state.group.common.Topics;
 import moldau.state.group.offsets.LogStarts;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetDeleteRequest;
 import moldau.wire.message.OffsetDeleteResponse;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// With nothing set, a group that reads a topic has an offset wherever its consumers would skip records without one.
 class GivenOffsetsTest {
@@ -151,6 +154,76 @@ class GivenOffsetsTest {
         tell(Set.of(), Map.of());
 
         assertEquals(List.of(-1L, 7L, -1L), offsets());
+    }
+
+    private void purge() {
+        stage.topics.remove("orders");
+        tell(Set.of("orders"), Map.of());
+    }
+
+    /// The deleted topic's leader epochs have ended with 5, which [Stage#committing] sends.
+    private void createAgain() {
+        stage.ids.put("orders", new Uuid(8, 8));
+        stage.topics.put("orders", 3);
+        stage.firstLeaderEpoch = 6;
+        tell(Set.of(), Map.of("orders", 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "89, 0", "91, -1"})
+    void aGroupRemembersATopicThatIsGoneForAsLongAsAnOffset(int days, long given) {
+        commit(1, 7);
+        purge();
+        stage.pass(days * DAY_MS);
+        stage.restart();
+
+        createAgain();
+
+        assertEquals(List.of(given, given, given), offsets());
+    }
+
+    @Test
+    void theOffsetsOfARecreatedTopicAreGivenOnlyOnce() {
+        commit(1, 7);
+        stage.kept.put(stage.id("orders"), new Topics.Kept("orders", 3));
+        purge();
+        createAgain();
+
+        var all = new OffsetDeleteRequest.Topic("orders",
+                IntStream.range(0, 3).mapToObj(OffsetDeleteRequest.Partition::new).toList());
+        stage.<OffsetDeleteResponse>ask(
+                _ -> stage.coordinator.deleteOffsets(new OffsetDeleteRequest(Stage.GROUP, List.of(all))));
+
+        assertEquals(List.of(-1L, -1L, -1L), fetchAfter(List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0, 0", "6, 0, 7", "-1, 0, 7", "5, 10, 7"})
+    void aMembersOffsetOfTheDeletedTopicDoesNotCountInTheNewOne(int leaderEpoch, int minutes, long stored) {
+        commit(0, 3);
+        purge();
+        createAgain();
+        stage.pass(TimeUnit.MINUTES.toMillis(minutes));
+        String member = stage.stableGroup(1).getFirst();
+        var orders = OffsetCommitRequest.Topic.DEFAULT.withName("orders")
+                .withPartitions(List.of(new OffsetCommitRequest.Partition(0, 7, leaderEpoch, "")));
+
+        short error = stage.commit(OffsetCommitRequest.DEFAULT.withGroupId(Stage.GROUP).withMemberId(member)
+                .withGenerationIdOrMemberEpoch(1).withTopics(List.of(orders)));
+
+        assertEquals(Errors.NONE, error);
+        assertEquals(stored, stage.committedOffset("orders", 0));
+    }
+
+    @Test
+    void aToolSetsItsOffsetInARecreatedTopicWithAnyEpoch() {
+        commit(0, 3);
+        purge();
+        createAgain();
+
+        commit(0, 7);
+
+        assertEquals(7, stage.committedOffset("orders", 0));
     }
 
     @Test

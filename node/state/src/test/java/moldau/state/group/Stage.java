@@ -69,11 +69,14 @@ final class Stage implements Topics {
     DisconnectPolicy.Terms disconnects = DisconnectPolicy.Terms.DEFAULT;
     /// On which the next requests come; null if that is not followed.
     Caller.Connection connection;
+    /// When that connection was opened.
+    long connectedNanos;
     GroupCoordinator coordinator;
     Runtime<GroupRecord> runtime;
     boolean commitsByItself = true;
     /// Of every topic.
     long retentionMs;
+    int firstLeaderEpoch;
     long committedEnd;
     long nowMs = 1_000;
     private long lastBits;
@@ -185,7 +188,7 @@ final class Stage implements Topics {
     }
 
     Caller caller(int version) {
-        return new Caller("client", "/127.0.0.1", version, nowMs, wallMs(), connection, _ -> true);
+        return new Caller("client", "/127.0.0.1", version, nowMs, wallMs(), connectedNanos, connection, _ -> true);
     }
 
     // Joining.
@@ -407,6 +410,11 @@ final class Stage implements Topics {
     @Override
     public long retentionMs(String name) {
         return retentionMs;
+    }
+
+    @Override
+    public int firstLeaderEpoch(String name, int index) {
+        return firstLeaderEpoch;
     }
 
     @Override

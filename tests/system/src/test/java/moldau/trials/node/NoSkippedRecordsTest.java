@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.FreePort;
@@ -42,6 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Apache Kafka's consumer jumps to the end where it has no usable offset, so the broker gives its group one. Each
@@ -122,6 +125,34 @@ class NoSkippedRecordsTest {
         create(topic);
         write(topic, 0, "anew");
         assertEquals(Set.of("anew"), read(topic, 1, settings));
+    }
+
+    /// The consumer does not poll between the two topics, so only their leader epochs tell it of the change.
+    @ParameterizedTest
+    @CsvSource({"classic, 1", "classic, 3", "consumer, 3"})
+    void aRunningConsumerReadsARecreatedTopicFromItsStart(String protocol, int count) throws Exception {
+        String topic = "running-" + protocol + count;
+        String[] news = IntStream.range(0, count).mapToObj(each -> "new " + each).toArray(String[]::new);
+        var got = new ArrayList<String>();
+        create(topic);
+        try (var consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", node.bootstrap("PLAINTEXT"),
+                "group.id", topic, "group.protocol", protocol), new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(topic));
+            write(topic, 0, "before the group");
+            Await.until("a position", () -> consumer.poll(Duration.ofMillis(50)).isEmpty()
+                    && consumer.assignment().size() == 1 && consumer.position(new TopicPartition(topic, 0)) == 1);
+            write(topic, 0, "old");
+            Await.until("the old record", () -> !consumer.poll(Duration.ofMillis(50)).isEmpty());
+
+            admin.deleteTopics(List.of(topic)).all().get();
+            create(topic);
+            write(topic, 0, news);
+
+            Await.equal(List.of(news), () -> {
+                consumer.poll(Duration.ofMillis(50)).forEach(each -> got.add(each.value()));
+                return got;
+            });
+        }
     }
 
     /// Like librdkafka, this consumer commits nothing in a partition from which it has got no record.

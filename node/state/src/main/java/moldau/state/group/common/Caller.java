@@ -9,10 +9,11 @@ import java.util.function.Predicate;
 /// @param version of the request
 /// @param nowMs of the clock that timers run by, never going back
 /// @param wallMs of the calendar, for commit timestamps and retention
+/// @param connectedNanos when the request's connection was opened
 /// @param connection null if the coordinator will not hear when it closes
 /// @param matchable which topics a regular expression may match, by the client's permissions
-public record Caller(String clientId, String host, int version, long nowMs, long wallMs, Connection connection,
-        Predicate<String> matchable) {
+public record Caller(String clientId, String host, int version, long nowMs, long wallMs, long connectedNanos,
+        Connection connection, Predicate<String> matchable) {
     /// A client's connection.
     ///
     /// @param identity is equal for all requests of the connection, and for no others
@@ -20,6 +21,6 @@ public record Caller(String clientId, String host, int version, long nowMs, long
     public record Connection(Object identity, boolean reconnectsAtOnce) {}
 
     public Caller(String clientId, String host, int version, long nowMs, long wallMs) {
-        this(clientId, host, version, nowMs, wallMs, null, _ -> true);
+        this(clientId, host, version, nowMs, wallMs, 0, null, _ -> true);
     }
 }

@@ -18,6 +18,11 @@ public interface Topics {
         return 0;
     }
 
+    /// The lowest leader epoch that a record of the partition can have. It is above 0 in a recreated topic.
+    default int firstLeaderEpoch(String name, int index) {
+        return 0;
+    }
+
     /// A deleted topic that can still be undeleted, so that what groups know about it has to stay.
     record Kept(String name, int partitionCount) {}
 

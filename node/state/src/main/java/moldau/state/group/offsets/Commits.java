@@ -3,6 +3,7 @@ package moldau.state.group.offsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import moldau.base.NotReplayed;
 import moldau.base.Saturating;
 import moldau.state.Decision;
 import moldau.state.Transaction;
@@ -46,6 +47,9 @@ public final class Commits {
     private final Offsets offsets;
     private final Topics topics;
     private final KeptOffsets kept;
+    private final FormerTopics formerTopics;
+    @NotReplayed("Members connect to the new leader.")
+    private final OvertakenCommits overtaken;
 
     public Commits(GroupLimits limits, Groups groups, Offsets offsets, Topics topics, KeptOffsets kept) {
         this.limits = limits;
@@ -53,6 +57,8 @@ public final class Commits {
         this.offsets = offsets;
         this.topics = topics;
         this.kept = kept;
+        this.formerTopics = new FormerTopics(offsets, topics);
+        this.overtaken = new OvertakenCommits(groups, offsets);
     }
 
     /// Whether someone may commit: for all partitions, or for those it has had for long enough. A commit of an older
@@ -74,10 +80,23 @@ public final class Commits {
                 error = firstRefusal(right, name, topic.partitions(), OffsetCommitRequest.Partition::partitionIndex);
             }
         }
+        return commit(caller, request, error);
+    }
+
+    /// @param error that all partitions get
+    private Decision<GroupRecord, OffsetCommitResponse> commit(
+            Caller caller, OffsetCommitRequest request, short error) {
         var records = new ArrayList<GroupRecord>();
         var answered = new ArrayList<OffsetCommitResponse.Topic>(request.topics().size());
         for (OffsetCommitRequest.Topic topic : request.topics()) {
             answered.add(commit(caller, request, topic, error, records));
+        }
+        if (request.generationIdOrMemberEpoch() >= 0 && !records.isEmpty()) {
+            dropThoseOfFormerTopics(records, caller.wallMs());
+            // Should anybody still wait for the answer, this error makes it try again on a new connection.
+            if (overtaken.isOvertaken(caller, request.groupId(), request.memberId(), records)) {
+                return commit(caller, request, Errors.COORDINATOR_NOT_AVAILABLE);
+            }
         }
         List<GroupRecord> first = kept.beforeCommitOf(records);
         if (!first.isEmpty()) return Decision.first(first, () -> commit(caller, request));
@@ -122,6 +141,11 @@ public final class Commits {
                 .withName(topic.name())
                 .withTopicId(topic.topicId())
                 .withPartitions(partitions);
+    }
+
+    /// Only for members. A tool means the offset that it sets, whatever epoch it sends.
+    private void dropThoseOfFormerTopics(List<GroupRecord> commit, long wallMs) {
+        commit.removeIf(each -> formerTopics.isOfFormer((GroupRecord.Offset) each, wallMs));
     }
 
     /// A client reports a commit as failed if any partition is refused, so none of the others may be stored.
@@ -268,6 +292,7 @@ public final class Commits {
             answered.add(new TxnOffsetCommitResponse.Topic(
                     topic.name(), topic.topicId(), partitions));
         }
+        if (request.generationIdOrMemberEpoch() >= 0) dropThoseOfFormerTopics(records, caller.wallMs());
         List<GroupRecord> first = kept.beforeCommitOf(records);
         if (!first.isEmpty()) return Decision.first(first, () -> commit(caller, request));
         var producer = new Transaction(request.producerId(), request.producerEpoch());

@@ -89,7 +89,7 @@ public final class Expiry {
             Partition partition = each.getKey();
             CommittedOffset committed = each.getValue();
             // A record for the same key would cancel the offset that an open transaction has committed.
-            if (offsets.isPending(group.id(), partition) || KeptOffsets.isKept(partition)) {
+            if (offsets.isPending(group.id(), partition) || KeptOffsets.awaitsUndelete(partition)) {
                 allExpired = false;
             } else if (OffsetUse.mayRead(group, partition.topic())) {
                 allExpired = false;
@@ -133,7 +133,7 @@ public final class Expiry {
             Group group = groups.get(id);
             offsets.of(id).forEach((partition, committed) -> {
                 long idleMs = OffsetUse.idleMs(group, committed, wallMs);
-                if (idleMs < limits.retentionMs() || KeptOffsets.isKept(partition)) return;
+                if (idleMs < limits.retentionMs() || KeptOffsets.awaitsUndelete(partition)) return;
                 if (!OffsetUse.mayRead(group, partition.topic())) idle.add(idleMs);
             });
         }

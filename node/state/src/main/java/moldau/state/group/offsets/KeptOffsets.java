@@ -18,7 +18,7 @@ import moldau.wire.Uuid;
 /// name `deleted:<topic id>`, which no topic can have, and back. What has to move follows from the offsets and the
 /// metadata alone, so a coordinator that takes over finishes what the last one began.
 public final class KeptOffsets {
-    private static final String PREFIX = "deleted:";
+    static final String PREFIX = "deleted:";
 
     private final Offsets offsets;
     private final Topics topics;
@@ -30,9 +30,14 @@ public final class KeptOffsets {
         this.topics = topics;
     }
 
-    /// Whether this is where an offset of a deleted topic is kept. No client sees it, and it does not expire.
+    /// Whether this is where an offset of a deleted topic is kept, or a note of [FormerTopics]. No client sees it.
     static boolean isKept(Partition partition) {
         return partition.topic().startsWith(PREFIX);
+    }
+
+    /// Whether this is such an offset, which stays for as long as its topic is kept.
+    static boolean awaitsUndelete(Partition partition) {
+        return isKept(partition) && FormerTopics.nameIn(partition) == null;
     }
 
     /// Returns the committed offset of an undeleted topic that is still stored under `deleted:<topic id>`.
@@ -102,7 +107,7 @@ public final class KeptOffsets {
             for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group).entrySet()) {
                 // A move writes the new offset before it deletes the old, so that half of one loses nothing.
                 if (records.size() + 2 > GroupLimits.RECORDS_MAX) return records;
-                move(group, each.getKey(), each.getValue(), records);
+                if (FormerTopics.nameIn(each.getKey()) == null) move(group, each.getKey(), each.getValue(), records);
             }
         }
         return records;

@@ -17,8 +17,8 @@ import moldau.wire.Uuid;
 /// Gives a group offset 0 in the partitions that have come into being since it reads their topic, also if the whole
 /// topic was created anew. All their records are news to the group, so `earliest` and `latest` mean the same there.
 ///
-/// Each offset stores how many partitions the group has taken into account, and the offsets of a deleted topic stay for
-/// a while ([KeptOffsets]). So a coordinator that takes over finds what the last one has missed. It has to be told only
+/// Each offset stores how many partitions the group has taken into account, and a deleted topic leaves a note
+/// ([FormerTopics]). So a coordinator that takes over finds what the last one has missed. It has to be told only
 /// for a group without offsets in the topic, or with those that Apache Kafka or an earlier release has stored.
 public final class LaterPartitions {
     private final Groups groups;
@@ -71,8 +71,8 @@ public final class LaterPartitions {
         var firsts = new TreeMap<String, Integer>();
         for (var each : offsets.of(group.id()).entrySet()) {
             CommittedOffset committed = each.getValue();
-            String name = KeptOffsets.isKept(each.getKey()) ? topics.lastName(committed.topicId())
-                    : each.getKey().topic();
+            if (FormerTopics.nameIn(each.getKey()) instanceof String former) firsts.putIfAbsent(former, 0);
+            String name = KeptOffsets.isKept(each.getKey()) ? topics.name(committed.topicId()) : each.getKey().topic();
             if (name == null) continue;
             if (committed.isOfAnother(topics.id(name))) firsts.putIfAbsent(name, 0);
             else if (committed.partitionsKnown() > 0) firsts.merge(name, committed.partitionsKnown(), Math::max);
