@@ -92,9 +92,9 @@ final class OrdersTopic {
     }
 
     /// Deletes by id, so that a late request spares the next topic of the name.
-    void delete() {
+    void delete(boolean purges) {
         var wish = DeleteTopicsRequest.Topic.DEFAULT.withName(null).withTopicId(id());
-        change(DeleteTopicsRequest.DEFAULT.withTimeoutMs(TIMEOUT_MS).withTopics(List.of(wish)), 0);
+        change(DeleteTopicsRequest.DEFAULT.withTimeoutMs(TIMEOUT_MS).withPurge(purges).withTopics(List.of(wish)), 0);
         stored.clear();
     }
 

@@ -138,11 +138,12 @@ public final class ReadersTrial {
     }
 
     private void recreate() {
-        topic.delete();
+        boolean purges = chance.below(2) == 0;
+        topic.delete(purges);
         universe.run(chance.below(2) * chance.below(8) * SECOND);
         topic.create(1 + chance.below(3));
         knownToQueue.clear();
-        happened("the topic is recreated");
+        happened(purges ? "the topic is purged and recreated" : "the topic is recreated");
     }
 
     private void pass(int count) {
