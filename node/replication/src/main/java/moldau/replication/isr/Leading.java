@@ -194,7 +194,7 @@ public final class Leading {
         of.brokerEpoch = follower.brokerEpoch();
         of.startOffset = follower.startOffset();
         of.fetched(offset, endOffset, nowMs);
-        return of.counts && advance();
+        return (of.counts || of.isAwaited) && advance();
     }
 
     /// Whether the follower has everything committed, and of this epoch's start: it may be proposed

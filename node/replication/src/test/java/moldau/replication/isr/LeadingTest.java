@@ -309,6 +309,18 @@ class LeadingTest {
     }
 
     @Test
+    void theHighWatermarkFollowsAnAwaitedFollowerAtOnce() {
+        Leading leading = chased(10, 5);
+        leading.await(2);
+        leading.appended(70);
+
+        assertTrue(leading.fetched(follower(2), 70, 30));
+
+        assertEquals(70, leading.highWatermark());
+        assertTrue(leading.isReadyToJoin(2));
+    }
+
+    @Test
     void anAwaitedFollowerThatStaysAwayIsNotAwaitedAgain() {
         Leading leading = chased(10, 5);
         leading.await(2);
