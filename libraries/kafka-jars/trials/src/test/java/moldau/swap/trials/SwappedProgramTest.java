@@ -53,7 +53,9 @@ class SwappedProgramTest {
 
     @Test
     void theClientsSayWhatGoesWrongUnderApachesLoggers() throws Exception {
-        try (Server server = startNode(); var deaf = new Socket()) {
+        // By default, the broker moves a group past deleted records, and the consumer has nothing to say.
+        var settings = Map.of("moldau.group.initial.offsets.enable", "false");
+        try (Server server = TrialNode.start(folder, settings); var deaf = new Socket()) {
             deaf.bind(new InetSocketAddress("127.0.0.1", 0));
             String down = "127.0.0.1:" + deaf.getLocalPort();
             List<String> lines = run(TestedJars.LOGBACK, TroubledProgram.class, server.bootstrapServers(), down).out();

@@ -53,8 +53,8 @@ final class TroubledProgram extends AppenderBase<ILoggingEvent> {
             admin.deleteRecords(Map.of(in, RecordsToDelete.beforeOffset(3))).all().get();
         }
         try (var consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", arguments[1] + "," + arguments[0],
-                "group.id", "g", "allow.auto.create.topics", false), new StringDeserializer(),
-                new StringDeserializer())) {
+                "group.id", "g", "allow.auto.create.topics", false, "auto.offset.reset", "latest"),
+                new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("in", "misspelled"));
             while (!LINES.toString().contains("out of range") || !LINES.toString().contains("Topic misspelled")) {
                 consumer.poll(Duration.ofMillis(100));
