@@ -18,7 +18,9 @@ final class DumpedFiles {
     ///   data/__consumer_offsets-0..2, __cluster_metadata-0, bootstrap.checkpoint
     /// ```
     static void make(Path dir) throws IOException {
-        try (var node = TestNode.alone(dir, Map.of("log.index.interval.bytes", "64"))) {
+        // Otherwise offsets have a field of Moldau's own, which Apache's tool does not show.
+        var settings = Map.of("log.index.interval.bytes", "64", "moldau.group.initial.offsets.enable", "false");
+        try (var node = TestNode.alone(dir, settings)) {
             for (String line : List.of("--create --topic a", "--create --topic empty --config retention.ms=100000")) {
                 run(node, "kafka-topics.sh", line, "");
             }
