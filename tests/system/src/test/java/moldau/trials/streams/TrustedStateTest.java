@@ -136,13 +136,13 @@ class TrustedStateTest {
     void aStoreThatIsBehindAndOlderThanTheTombstonesOfItsChangelogIsRestoredInFull() throws Exception {
         Properties settings = application("old");
         run(Tables.of("old", settings), settings, ROWS);
-        age(state("old"), Duration.ofDays(2));
+        age(state("old"), Duration.ofDays(8));
         assertEquals(0, run(Tables.of("old", settings), settings, ROWS), "it had missed nothing");
         Tables.fill(lab, "old-rows-changelog", ROWS, ROWS + 1);
         age(state("old"), Duration.ofHours(2));
         assertEquals(1, run(Tables.of("old", settings), settings, ROWS + 1));
         Tables.fill(lab, "old-rows-changelog", ROWS + 1, ROWS + 2);
-        age(state("old"), Duration.ofDays(2));
+        age(state("old"), Duration.ofDays(8));
         assertEquals(ROWS + 2, run(Tables.of("old", settings), settings, ROWS + 2));
         settings.put("state.cleanup.dir.max.age.ms", "600000");
         age(state("old"), Duration.ofHours(2));
@@ -256,7 +256,7 @@ class TrustedStateTest {
         runRenamed("back", false, settings);
         Tables.fill(lab, "back-rows-changelog", ROWS, ROWS + 1);
         assertEquals(1, run(Tables.of("back", settings), settings, ROWS + 1), "it was left out for a moment");
-        age(state("back"), Duration.ofDays(2));
+        age(state("back"), Duration.ofDays(8));
         runRenamed("back", false, settings);
         Tables.fill(lab, "back-rows-changelog", ROWS + 1, ROWS + 2);
         assertEquals(ROWS + 2, run(Tables.of("back", settings), settings, ROWS + 2));
@@ -268,7 +268,7 @@ class TrustedStateTest {
         Tables.fill(lab, "shared", 0, ROWS);
         Properties settings = lab.settings("shared", "shared");
         run(global("shared"), settings, ROWS);
-        age(state("shared"), Duration.ofDays(2));
+        age(state("shared"), Duration.ofDays(8));
         runRenamed("shared", true, settings);
         Tables.fill(lab, "shared", ROWS, ROWS + 1);
         assertEquals(ROWS + 1, run(global("shared"), settings, ROWS + 1));
