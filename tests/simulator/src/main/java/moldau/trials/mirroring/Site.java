@@ -40,6 +40,7 @@ final class Site {
     private final Universe universe;
     private final Node[] nodes;
     private final int loops;
+    private final Map<String, String> ownSettings = new TreeMap<>();
     private ClusterImage image = ClusterImage.EMPTY;
     private long imageEnd = -1;
     /// Null if the cluster begins empty.
@@ -87,6 +88,11 @@ final class Site {
                 universe.seed() + name.hashCode(), host(1).clock().wallMs(), all, Math.max(1, brokers - 1));
         CoordinatorPast.addTo(past, file(1), brokers, List.of(name + "-transactor"));
         return past;
+    }
+
+    /// Counts from each node's next start.
+    void set(String key, String value) {
+        ownSettings.put(key, value);
     }
 
     void start(int id) {
@@ -137,6 +143,7 @@ final class Site {
         all.put("log.initial.task.delay.ms", "500");
         all.put("log.retention.check.interval.ms", "2000");
         all.put("log.cleaner.backoff.ms", "1000");
+        all.putAll(ownSettings);
         return all;
     }
 

@@ -295,6 +295,11 @@ class MirrorMovesTest {
 
     @Test
     void aTopicWithoutAnIdStaysStoppedWhenItsSuccessorOutgrowsIt() {
+        // On ZooKeeper, the successor begins in the same leader epoch, so only its records give it away.
+        west.site.set("moldau.group.initial.offsets.enable", "false");
+        west.site.host(1).kill();
+        universe.after(1, () -> west.site.start(1));
+        universe.run(5 * SECOND);
         west.create(ORDERS.topic(), 1, Map.of());
         for (int i = 0; i < 3; i++) west.write(ORDERS, "k", "old");
         // The topic is created as the mirror creates it for a source on ZooKeeper.
