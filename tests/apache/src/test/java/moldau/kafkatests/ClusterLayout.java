@@ -39,7 +39,7 @@ public record ClusterLayout(
         settings.put("unstable.api.versions.enable", "true");
         settings.put("moldau.http.listeners", "");
         // Apache Kafka's tests count on its defaults, where Moldau has safer ones.
-        settings.put("default.replication.factor", "1");
+        if (node.isController) settings.put("default.replication.factor", "1");
         settings.put("min.insync.replicas", "1");
         settings.put("moldau.topic.undelete.hours", "0");
         settings.put("moldau.share.kafka.defaults", "true");

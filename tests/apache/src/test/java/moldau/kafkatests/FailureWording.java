@@ -4,17 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.hamcrest.Matcher;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /// Two classes compare messages with Apache's sentences, and our messages are our own. In the copies of the classes
 /// that run, those comparisons come here. All other assertions are unchanged.
@@ -37,11 +32,7 @@ public final class FailureWording {
 
     /// @param marker the first assertion after a call of this method is the one that compares the wording
     private static byte[] changed(String test, String marker) throws IOException {
-        var type = new ClassNode();
-        try (InputStream in = FailureWording.class.getClassLoader().getResourceAsStream(test)) {
-            new ClassReader(in).accept(type, 0);
-        }
-        for (MethodNode method : type.methods) {
+        return TestClasses.changed(test, method -> {
             boolean hasMessage = false;
             for (AbstractInsnNode each : method.instructions) {
                 if (!(each instanceof MethodInsnNode call)) continue;
@@ -51,10 +42,7 @@ public final class FailureWording {
                     hasMessage = false;
                 }
             }
-        }
-        var writer = new ClassWriter(0);
-        type.accept(writer);
-        return writer.toByteArray();
+        });
     }
 
     public static void assertThat(Object message, Matcher<?> apachesWording) {

@@ -57,6 +57,7 @@ final class JudgedJars {
                 write(folder.resolve("ours.jar"), probed(ours)),
                 write(folder.resolve("changed-tests.jar"), FailureWording.changedTests()),
                 write(folder.resolve("completed-tests.jar"), LostWindows.changedTests()),
+                write(folder.resolve("uncommitted-tests.jar"), UncommittedReads.changedTests()),
                 write(folder.resolve("emptied.jar"), emptied(apaches))));
         all.stream().filter(each -> !each.equals(standIns) && !ours.contains(each) && !apaches.contains(each))
                 .forEach(path::add);

@@ -3,7 +3,6 @@ package moldau.kafkatests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,14 +14,10 @@ import org.apache.kafka.streams.integration.utils.IntegrationTestUtils;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /// Four tests of `onWindowClose()` expect no result of the windows that Kafka Streams expires before it emits them.
 /// Ours emits them (docs/reference/differences.md), and no setting brings the loss back. In the copies of the classes
@@ -57,12 +52,8 @@ public final class LostWindows implements BeforeTestExecutionCallback {
     }
 
     private static byte[] changed(String test) throws IOException {
-        var type = new ClassNode();
-        try (InputStream in = LostWindows.class.getClassLoader().getResourceAsStream(test)) {
-            new ClassReader(in).accept(type, 0);
-        }
         String here = Type.getInternalName(LostWindows.class);
-        for (MethodNode method : type.methods) {
+        return TestClasses.changed(test, method -> {
             for (AbstractInsnNode each : method.instructions.toArray()) {
                 if (!(each instanceof MethodInsnNode call)) continue;
                 if (call.name.equals("waitUntilMinKeyValueWithTimestampRecordsReceived")) {
@@ -72,10 +63,7 @@ public final class LostWindows implements BeforeTestExecutionCallback {
                             Opcodes.INVOKESTATIC, here, "withoutLost", "(Ljava/util/Map;)Ljava/util/Map;"));
                 }
             }
-        }
-        var writer = new ClassWriter(0);
-        type.accept(writer);
-        return writer.toByteArray();
+        });
     }
 
     public static <K, V> List<KeyValueTimestamp<K, V>> waitUntilMinKeyValueWithTimestampRecordsReceived(
