@@ -114,6 +114,8 @@ final class DefaultCluster {
 
     Endpoint leader(Uuid topicId, int index) {
         PartitionImage partition = image().partition(topicId, index);
+        // The only node that had heard of a new partition may have crashed.
+        if (partition == null) return anyBroker();
         return endpoint(partition.hasLeader() ? partition.leader() : partition.preferredLeader());
     }
 

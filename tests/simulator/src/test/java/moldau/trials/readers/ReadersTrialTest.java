@@ -31,6 +31,12 @@ class ReadersTrialTest {
         }
     }
 
+    /// A member asks for its offset between the purge of its topic and the creation of the next one.
+    @Test
+    void aGroupThatRebalancesWhileItsTopicIsGoneMissesNothing() {
+        assertEquals("", ReadersTrial.run(0x520000001cL).what());
+    }
+
     /// Each of these settings brings one of Apache Kafka's behaviors back, or keeps everything. A group whose offsets
     /// have expired skips records, and retention does not wait for it either.
     @ParameterizedTest

@@ -154,10 +154,13 @@ public final class Fetches {
 
     /// The offset of a deleted topic is right after an undelete, and skips records of a new topic of that name. No
     /// offset is right for the new topic, and resets the position after an undelete. So a consumer has to ask again.
+    /// So does a member whose topic was deleted for good, or it would jump to the end of the next one.
     private boolean isUndecided(String group, Partition partition, CommittedOffset committed) {
         if (!topics.id(partition.topic()).isZero()) return false;
-        return committed == null ? KeptOffsets.isInDeleted(offsets, topics, group, partition)
-                : topics.kept(committed.topicId()) != null;
+        if (committed != null) return topics.kept(committed.topicId()) != null;
+        return KeptOffsets.isInDeleted(offsets, topics, group, partition)
+                || FormerTopics.hasNote(offsets, group, partition.topic())
+                        && OffsetUse.reads(groups.get(group), partition.topic());
     }
 
     private List<OffsetFetchResponse.GroupTopic> all(String group, int version, boolean stable) {

@@ -33,6 +33,10 @@ public final class FormerTopics {
         return partition.topic().startsWith(PREFIX) ? partition.topic().substring(PREFIX.length()) : null;
     }
 
+    static boolean hasNote(Offsets offsets, String group, String topic) {
+        return offsets.get(group, new Partition(PREFIX + topic, 0)) != null;
+    }
+
     /// Returns the records that follow a deletion of topics, after a note for each topic that they take from a group.
     public static List<GroupRecord> withNotes(List<GroupRecord> changes, long wallMs) {
         var records = new LinkedHashSet<GroupRecord>();
@@ -69,7 +73,7 @@ public final class FormerTopics {
         var partition = new Partition(commit.key().topic(), commit.key().partition());
         boolean hasJustBegun = offsets.get(group, partition) instanceof CommittedOffset it
                 ? it.offset() == 0 && wallMs - it.commitWallMs() < UNAWARE_MS_MAX
-                : offsets.get(group, new Partition(PREFIX + partition.topic(), 0)) != null;
+                : hasNote(offsets, group, partition.topic());
         return hasJustBegun && leaderEpoch < topics.firstLeaderEpoch(partition.topic(), partition.index());
     }
 }
