@@ -31,6 +31,7 @@ public final class Logs {
     private static final int ENTRIES_MAX = 1 << 20;
 
     private final Disk disk;
+    private final JournaledEnds journaled = new JournaledEnds();
 
     public Logs(Disk disk) {
         this.disk = disk;
@@ -71,20 +72,27 @@ public final class Logs {
     private void replayJournal() {
         if (disk.exists(CleanMarker.PATH) && JournalFiles.in(disk).isEmpty()) return;
         Replay.run(disk, disk.list(Path.ROOT).stream()
-            .filter(each -> LogName.parse(each.name()) != null && disk.isDirectory(each)).toList());
+            .filter(each -> LogName.parse(each.name()) != null && disk.isDirectory(each)).toList())
+            .forEach(journaled::add);
     }
 
     /// Opens one of the inventory's live logs, recovering it if the last stop was unclean.
     ///
     /// @param bench of the calling thread; one serves all logs that the thread opens
     public Log open(Workbench bench, OpeningHints hints, TopicPartition partition, LogSettings settings) {
-        return new Opening(bench, partition, settings, hints, Opening.Stakes.REPLICATED).run();
+        return open(bench, new Opening(bench, partition, settings, hints, Opening.Stakes.REPLICATED));
     }
 
     /// As above, for a partition without other replicas. Corruption below the recovery point then costs only the
     /// corrupt batches. A replicated log is truncated there instead, and fetches the rest again.
     public Log openOnlyCopy(Workbench bench, OpeningHints hints, TopicPartition partition, LogSettings settings) {
-        return new Opening(bench, partition, settings, hints, new Opening.Stakes(true, 0)).run();
+        return open(bench, new Opening(bench, partition, settings, hints, new Opening.Stakes(true, 0)));
+    }
+
+    private Log open(Workbench bench, Opening opening) {
+        Log log = opening.run();
+        journaled.compare(log, bench);
+        return log;
     }
 
     /// Opens a log whose batches below `flushedEnd` cannot have been torn by a crash.

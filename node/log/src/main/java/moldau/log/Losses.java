@@ -183,9 +183,9 @@ public final class Losses {
         if (lacksFlushed) note("it ends at offset " + log.endOffset() + ", and ended at " + hints.recoveryPoint());
     }
 
-    /// The checkpoints can be older than the last segment, and then say nothing of its loss.
-    void lacksLastSegment() {
-        if (!wasShort) note("its last segment is missing");
+    /// Notes a loss of which the checkpoints may be too old to say anything.
+    void lacksFlushedEnd(String sign) {
+        if (!wasShort) note(sign);
         wasShort = true;
     }
 
@@ -200,7 +200,7 @@ public final class Losses {
         return hasLostEnd;
     }
 
-    /// Whether the log was shorter at its opening than a checkpoint or a key says, even if a crash explains that.
+    /// Whether the log was shorter at its opening than a checkpoint or the journal says, even if a crash explains it.
     public boolean wasShort() {
         return wasShort;
     }

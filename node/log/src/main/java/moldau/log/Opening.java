@@ -109,7 +109,7 @@ final class Opening {
         log.epochNote().opened(scene.names);
         log.losses().opened();
         log.losses().compareEnd(hints);
-        if (lacksLastSegment) log.losses().lacksLastSegment();
+        if (lacksLastSegment) log.losses().lacksFlushedEnd("its last segment is missing");
         log.durable().journaling().resume(segments.active().baseOffset, segments.active().size(bench));
         log.recovered(new Recovered(end.isClean(), end.scannedBytes, offcuts.bytes(), offcuts.segmentCount()));
         log.checkInvariants();

@@ -13,6 +13,7 @@ import java.util.List;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.base.sim.SimDisk;
+import moldau.log.journal.Block;
 import moldau.log.journal.Entry;
 import moldau.log.journal.JournalFiles;
 import moldau.log.journal.Key;
@@ -58,6 +59,36 @@ class JournalTest {
         assertTrue(write("a"));
 
         assertEquals(4, JournaledLog.recovered(node.withoutPower()).endOffset());
+    }
+
+    @Test
+    void anEntryBehindALostBlockShowsThatTheLogIsShort() {
+        assertTrue(write("a"));
+        assertTrue(write("b"));
+        SimDisk spoilt = node.withoutPower();
+        for (Path each : JournalFiles.in(spoilt)) spoilt.spoil(each, 0, new byte[Block.PAGE_BYTES]);
+
+        Log log = started(spoilt);
+
+        assertEquals(2, log.endOffset());
+        assertTrue(log.losses().wasShort());
+    }
+
+    @Test
+    void aLogThatHasLostOnlyUnflushedRecordsIsNotShort() {
+        assertTrue(write("a"));
+        Written.append(node.log, "unflushed");
+
+        Log log = started(node.withoutPower());
+
+        assertEquals(3, log.endOffset());
+        assertFalse(log.losses().wasShort());
+    }
+
+    private static Log started(SimDisk disk) {
+        var logs = new Logs(disk);
+        OpeningHints hints = logs.takeInventory().hints(Written.PARTITION, Written.NOW);
+        return logs.open(new Workbench(disk, Opening.FILES_MAX), hints, Written.PARTITION, JournaledLog.SETTINGS);
     }
 
     @Test

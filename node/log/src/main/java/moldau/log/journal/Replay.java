@@ -6,8 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.SyncBatch;
@@ -19,7 +18,8 @@ public final class Replay {
     private final List<Path> keyFiles = new ArrayList<>();
     /// The keys whose segments exist.
     private final Map<Long, Key> keys = new HashMap<>();
-    private final Set<Path> written = new TreeSet<>();
+    /// For each segment that was written, the end of its last entry.
+    private final Map<Path, Long> ends = new TreeMap<>();
 
     private record Piece(int position, ByteBuffer bytes) {}
 
@@ -30,17 +30,19 @@ public final class Replay {
     /// Blocks.
     ///
     /// @param logs the directories of all logs, also of deleted, stray and future ones
+    /// @return for each segment with entries, the position at which the last one ends
     /// @throws moldau.base.fault.DiskFault if the disk fails or is full; the journal stays then
-    public static void run(Disk disk, List<Path> logs) {
+    public static Map<Path, Long> run(Disk disk, List<Path> logs) {
         var replay = new Replay(disk);
         logs.forEach(replay::findKeys);
         List<Path> files = JournalFiles.in(disk);
-        if (files.isEmpty() && replay.keyFiles.isEmpty()) return;
+        if (files.isEmpty() && replay.keyFiles.isEmpty()) return Map.of();
         files.forEach(replay::replay);
-        SyncBatch.runAll(disk, List.copyOf(replay.written));
+        SyncBatch.runAll(disk, List.copyOf(replay.ends.keySet()));
         JournalFiles.deleteAll(disk);
         // No entry is left, so a key that a power failure brings back does no harm.
         replay.keyFiles.forEach(disk::delete);
+        return replay.ends;
     }
 
     private void findKeys(Path log) {
@@ -67,7 +69,7 @@ public final class Replay {
 
     /// A write into a page that is not cached reads it first. Otherwise thousands of segments would do so in a row.
     private void startRead(Path segment, List<Piece> pieces) {
-        if (written.contains(segment)) return;
+        if (ends.containsKey(segment)) return;
         try (Disk.File file = disk.open(segment, Disk.Mode.READ)) {
             file.startRead(pieces.getFirst().position);
         }
@@ -84,7 +86,7 @@ public final class Replay {
     /// It writes even bytes that look right, because the cache can show pages whose writeback has failed. Pieces that
     /// follow each other are written as one.
     private void write(Path segment, List<Piece> pieces) {
-        written.add(segment);
+        for (Piece each : pieces) ends.merge(segment, (long) each.position + each.bytes.remaining(), Math::max);
         try (Disk.File file = disk.open(segment, Disk.Mode.WRITE)) {
             var run = new ByteBuffer[pieces.size()];
             for (int i = 0; i < pieces.size(); ) {
