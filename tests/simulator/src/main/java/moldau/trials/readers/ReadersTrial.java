@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import moldau.base.sim.Chance;
@@ -72,9 +73,19 @@ public final class ReadersTrial {
         return run(seed, Map.of());
     }
 
+    /// @param observer is shown the universe before any time passes in it
+    public static Comparison run(long seed, Consumer<Universe> observer) {
+        var trial = new ReadersTrial(seed, Map.of());
+        observer.accept(trial.universe);
+        return run(trial);
+    }
+
     /// @param settings of the nodes, which may switch off what the invariants rest on
     static Comparison run(long seed, Map<String, String> settings) {
-        var trial = new ReadersTrial(seed, settings);
+        return run(new ReadersTrial(seed, settings));
+    }
+
+    private static Comparison run(ReadersTrial trial) {
         String invariant = "";
         String what = "";
         try {

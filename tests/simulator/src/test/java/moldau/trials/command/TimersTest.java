@@ -15,6 +15,7 @@ import moldau.base.Task;
 import moldau.base.sim.Universe;
 import moldau.trials.command.TimerSites.Site;
 import moldau.trials.mirroring.MirrorTrial;
+import moldau.trials.readers.ReadersTrial;
 import moldau.trials.simulation.Guest;
 import moldau.trials.simulation.Report;
 import moldau.trials.simulation.Simulation;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Test;
 class TimersTest {
     /// So many runs fit into the time limit of a test, so that a failure names the silent timers.
     private static final int SEEDS_MAX = 70;
-    /// The other shapes have no timer that these lack.
+    private static final int SPECIAL_SEEDS = 6;
+    /// Apart from a few special runs, the other shapes have no timer that these lack.
     private static final List<NamedShape> SHAPES = List.of(NamedShape.WILD, NamedShape.OLD, NamedShape.UNDELETING,
             NamedShape.MIRRORING, NamedShape.CHANGING, NamedShape.FILLING, NamedShape.EVERYTHING);
     /// Between the simulated loop and the code that wants a timer lie a few methods at most.
@@ -60,6 +62,11 @@ class TimersTest {
         // The first of these pins leaders, and the second hands partitions over.
         TwinTrial.run(0, universe -> universe.watchTimers(this::watched));
         PlannedTrial.run(2, universe -> universe.watchTimers(this::watched));
+        // In these, nodes come back at other addresses, and groups ask for their offsets while a leader is away.
+        for (int seed = 0; seed < SPECIAL_SEEDS; seed++) {
+            run(seed, NamedShape.HOSTS);
+            ReadersTrial.run(seed, universe -> universe.watchTimers(this::watched));
+        }
         for (int seed = 0; seed < SEEDS_MAX && !silent.isEmpty(); seed++) {
             run(seed, SHAPES.get(seed % SHAPES.size()));
             silent.keySet().removeAll(fired);
