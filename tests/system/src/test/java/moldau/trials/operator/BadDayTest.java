@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import moldau.backup.Backup;
@@ -308,14 +307,14 @@ class BadDayTest {
     void aTopicThatIsCopiedAgainGetsItsOffsetsAgain() {
         OperatedSite east = at.sites.getLast();
         var partition = new TopicPartition("orders", 0);
-        west.admin.groupOffsets().commit("billing", Map.of(partition, 0L));
+        west.admin.groupOffsets().commit("billing", Map.of(partition, 1L));
         at.must(east, "mirror", "create", "again", "--from", west.at(OperatedSite.OPEN_PORT));
         at.universe.run(10_000 * Workplace.MILLI);
 
         at.must(east, "topic", "delete", "orders", "--yes", "--purge");
         at.universe.run(10_000 * Workplace.MILLI);
 
-        assertEquals(Set.of(partition), east.admin.groupOffsets().committed("billing").keySet());
+        assertEquals(1, east.admin.groupOffsets().committed("billing").get(partition).offset());
     }
 
     @Test

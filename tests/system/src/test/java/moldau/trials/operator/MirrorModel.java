@@ -95,7 +95,8 @@ final class MirrorModel {
     }
 
     private void copy(TopicModel there, TopicModel here) {
-        here.retention = from.model.retentionOf(there);
+        boolean isUnset = there.retention == null && from.model.retention == null && to.model.retention == null;
+        here.retention = isUnset ? null : from.model.retentionOf(there);
         for (int i = 0; i < there.partitions.size(); i++) {
             here.partitions.get(i).copyRecords(there.partitions.get(i));
             if (copies.contains("groups")) here.partitions.get(i).offsets.putAll(there.partitions.get(i).offsets);

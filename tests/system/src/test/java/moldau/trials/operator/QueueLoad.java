@@ -35,6 +35,8 @@ final class QueueLoad {
     private static final byte ACCEPT = 1;
     private static final byte RELEASE = 2;
     private static final int RELEASES_MAX = 3;
+    /// So many empty fetches outlast the backoff after the last release.
+    private static final int BACKOFF_FETCHES = 50;
     private static final short PRODUCE_BY_NAME = 12;
 
     /// How often each job was delivered that is due and not finished, by offset.
@@ -74,7 +76,7 @@ final class QueueLoad {
                 .withMaxRecords(500).withBatchSize(500).withTopics(List.of(
                         new ShareFetchRequest.Topic(topic, List.of(ShareFetchRequest.Partition.DEFAULT))));
         var got = new TreeMap<Long, Integer>();
-        for (int epoch = 0, idle = 0; idle < 3; epoch++) {
+        for (int epoch = 0, idle = 0; idle < (got.size() < jobs.size() ? BACKOFF_FETCHES : 3); epoch++) {
             var answer = (ShareFetchResponse) ask(site, fetch.withShareSessionEpoch(epoch));
             assertEquals(Errors.NONE, answer.errorCode());
             int before = got.size();

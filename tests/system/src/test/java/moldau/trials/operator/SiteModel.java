@@ -28,6 +28,9 @@ final class SiteModel {
     /// The cluster-wide `log.retention.ms`, or null.
     String retention;
 
+    /// The groups that have had offsets in a deleted topic.
+    final Set<String> formerReaders = new TreeSet<>();
+
     /// An ACL for one resource and all hosts.
     record Permit(String principal, AclPermission permission, AclOperation operation, ResourceType type, String name) {}
 
@@ -44,7 +47,24 @@ final class SiteModel {
     }
 
     void delete(String topic) {
+        for (TopicModel.Part each : topics.get(topic).partitions) formerReaders.addAll(each.offsets.keySet());
         deleted.add(topics.remove(topic));
+    }
+
+    /// These groups may have been given the start of a topic that has taken the name of one that they have read, and
+    /// mirrors and restores copy that. Removes such offsets from what the cluster really holds, unless it should have
+    /// others there.
+    void tolerateGivenOffsets(SiteModel seen, Set<String> groups) {
+        topics.forEach((name, topic) -> {
+            if (!seen.topics.containsKey(name)) return;
+            List<TopicModel.Part> real = seen.topics.get(name).partitions;
+            for (int i = 0; i < Math.min(topic.partitions.size(), real.size()); i++) {
+                TopicModel.Part part = real.get(i);
+                Set<String> wanted = topic.partitions.get(i).offsets.keySet();
+                part.offsets.entrySet().removeIf(each -> groups.contains(each.getKey())
+                        && !wanted.contains(each.getKey()) && part.recordsBefore(each.getValue()) == 0);
+            }
+        });
     }
 
     /// Has everything that a backup can have.

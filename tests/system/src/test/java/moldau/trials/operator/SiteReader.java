@@ -30,6 +30,8 @@ final class SiteReader {
     private static final byte ANY = 1;
     private static final byte SET_ON_TOPIC = 1;
     private static final String RESTORE_MARK = "moldau.restore.from";
+    /// Room for the offsets of a topic that is gone, or that a mirror has created since the topics were listed.
+    private static final int UNLISTED_PARTITIONS = 8;
 
     private SiteReader() {}
 
@@ -40,7 +42,7 @@ final class SiteReader {
         }
         for (var group : admin.groups().list(List.of(), List.of())) {
             admin.groupOffsets().committed(group.groupId()).forEach((at, committed) -> site.topics
-                    .computeIfAbsent(at.topic(), name -> new TopicModel(name, at.partition() + 1))
+                    .computeIfAbsent(at.topic(), name -> new TopicModel(name, UNLISTED_PARTITIONS))
                     .partitions.get(at.partition()).offsets.put(group.groupId(), committed.offset()));
         }
         admin.trash().list().forEach(each -> site.deleted.add(new TopicModel(each.name(), 0)));

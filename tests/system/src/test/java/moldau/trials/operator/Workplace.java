@@ -226,6 +226,7 @@ final class Workplace {
                 if (mirror.to == site) mirror.tolerate(seen, scope);
             });
             for (MirrorModel each : mirrors) if (each.to == site) each.tolerate(seen, each.aclScope());
+            for (OperatedSite each : sites) site.model.tolerateGivenOffsets(seen, each.model.formerReaders);
             Set<String> real = seen.facts();
             Set<String> wanted = site.model.facts();
             for (String each : wanted) if (!real.contains(each)) differences.add("\n  not at " + site + ": " + each);
