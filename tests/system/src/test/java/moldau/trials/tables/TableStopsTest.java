@@ -110,7 +110,7 @@ class TableStopsTest {
         awaitMetric("failing", "reborn", 0);
         awaitMetric("lag", "gap", 3);
         awaitMetric("lag", "retyped", 2);
-        awaitGroup(4, 2, null, 3);
+        awaitGroup(4, 2, 0, 3);
         Program status = table("status -o json").endsWith(Exit.FAILED);
         assertEquals(List.of("fine caught-up null 4 0", "gap stopped GAP 2 3", "reborn stopped OTHER_TOPIC 2 null",
                 "retyped stopped SCHEMA 3 2"), fields(status, "topic", "state", "cause", "rows", "lag"));
