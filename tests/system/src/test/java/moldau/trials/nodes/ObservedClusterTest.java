@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -110,6 +111,15 @@ class ObservedClusterTest {
         }
     }
 
+    /// A node knows of a new group only after its next look at the cluster.
+    private static String getIfKnown(int id, String path) throws IOException {
+        try {
+            return get(id, path);
+        } catch (FileNotFoundException _) {
+            return "";
+        }
+    }
+
     private static String run(String... words) {
         CommandOutput said = CommandOutput.of(brokers, words);
         return said.out() + said.err();
@@ -160,7 +170,7 @@ class ObservedClusterTest {
         NodeProcess other = nodes.node(coordinator == 3 ? 2 : 3);
         String sum = "kafka_consumergroup_lag_sum\\{consumergroup=\"idle\",topic=\"spread\"} ";
         await(() -> get(coordinator, "/metrics"), sum + "45\n");
-        await(() -> get(other.id(), "/api/history?group=idle"), "\"lag\":\\[[^]]*45");
+        await(() -> getIfKnown(other.id(), "/api/history?group=idle"), "\"lag\":\\[[^]]*45");
         other.freeze();
         try {
             // The page has two of the three partitions, their sum, and the doubt.

@@ -112,6 +112,8 @@ class ToolLinesTest {
                 "super.users", "User:ANONYMOUS",
                 "log.dirs", home.resolve("data") + "," + home.resolve("more"),
                 "group.initial.rebalance.delay.ms", "0",
+                // Otherwise a new member's first request for its offsets would race with the command that shows them.
+                "moldau.group.initial.offsets.enable", "false",
                 "share.coordinator.state.topic.num.partitions", "2",
                 "group.consumer.min.heartbeat.interval.ms", "100", "group.consumer.heartbeat.interval.ms", "200");
     }
