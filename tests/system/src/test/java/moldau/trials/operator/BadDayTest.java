@@ -314,7 +314,9 @@ class BadDayTest {
         at.must(east, "topic", "delete", "orders", "--yes", "--purge");
         at.universe.run(10_000 * Workplace.MILLI);
 
-        assertEquals(1, east.admin.groupOffsets().committed("billing").get(partition).offset());
+        // The other partitions begin at their start, because the group has read an earlier topic of that name.
+        assertEquals(List.of(1L, 0L, 0L),
+                east.admin.groupOffsets().committed("billing").values().stream().map(each -> each.offset()).toList());
     }
 
     @Test

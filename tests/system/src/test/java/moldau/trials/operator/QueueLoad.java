@@ -76,7 +76,7 @@ final class QueueLoad {
                 .withMaxRecords(500).withBatchSize(500).withTopics(List.of(
                         new ShareFetchRequest.Topic(topic, List.of(ShareFetchRequest.Partition.DEFAULT))));
         var got = new TreeMap<Long, Integer>();
-        for (int epoch = 0, idle = 0; idle < (got.size() < jobs.size() ? BACKOFF_FETCHES : 3); epoch++) {
+        for (int epoch = 0, idle = 0; idle < BACKOFF_FETCHES; epoch++) {
             var answer = (ShareFetchResponse) ask(site, fetch.withShareSessionEpoch(epoch));
             assertEquals(Errors.NONE, answer.errorCode());
             int before = got.size();

@@ -17,6 +17,9 @@ import moldau.trials.operator.Workplace.Said;
 /// The model says whether it must be refused, and otherwise which changes it must make. A dry run must list exactly
 /// those, and make none.
 final class RestoreSteps {
+    /// Ends the name of a topic that is restored beside its original.
+    static final String RENAMED = "-old";
+
     private final Workplace at;
     private final BackupSteps from;
     private final OperatedSite into;
@@ -41,7 +44,7 @@ final class RestoreSteps {
                 .filter(each -> at.oneIn(4) || !from.backups.getLast().namesIn(each).isEmpty()).toList();
         String one = names.isEmpty() ? "orders" : at.oneOf(names);
         this.topics = !choosesTopics ? BackupModel.ALL : at.oneIn(4) ? "orders|payments" : one;
-        this.newName = topics.equals(one) && at.oneIn(2) ? one + "-old" : null;
+        this.newName = topics.equals(one) && at.oneIn(2) ? one + RENAMED : null;
         this.source = chooseSource();
         words.addAll(List.of("restore", from.location));
         words.addAll(source.options());

@@ -27,9 +27,8 @@ final class SiteModel {
     final Map<String, Boolean> mirrors = new TreeMap<>();
     /// The cluster-wide `log.retention.ms`, or null.
     String retention;
-
-    /// The groups that have had offsets in a deleted topic.
-    final Set<String> formerReaders = new TreeSet<>();
+    /// The groups that have had offsets in a deleted topic, by its name.
+    final Map<String, Set<String>> formerReaders = new TreeMap<>();
 
     /// An ACL for one resource and all hosts.
     record Permit(String principal, AclPermission permission, AclOperation operation, ResourceType type, String name) {}
@@ -47,16 +46,21 @@ final class SiteModel {
     }
 
     void delete(String topic) {
-        for (TopicModel.Part each : topics.get(topic).partitions) formerReaders.addAll(each.offsets.keySet());
+        Set<String> readers = formerReaders.computeIfAbsent(topic, _ -> new TreeSet<>());
+        for (TopicModel.Part each : topics.get(topic).partitions) readers.addAll(each.offsets.keySet());
         deleted.add(topics.remove(topic));
     }
 
     /// These groups may have been given the start of a topic that has taken the name of one that they have read, and
     /// mirrors and restores copy that. Removes such offsets from what the cluster really holds, unless it should have
     /// others there.
-    void tolerateGivenOffsets(SiteModel seen, Set<String> groups) {
+    ///
+    /// @param readers the [#formerReaders] of any cluster
+    void tolerateGivenOffsets(SiteModel seen, Map<String, Set<String>> readers) {
         topics.forEach((name, topic) -> {
             if (!seen.topics.containsKey(name)) return;
+            var groups = new TreeSet<>(readers.getOrDefault(name, Set.of()));
+            groups.addAll(readers.getOrDefault(name.replace(RestoreSteps.RENAMED, ""), Set.of()));
             List<TopicModel.Part> real = seen.topics.get(name).partitions;
             for (int i = 0; i < Math.min(topic.partitions.size(), real.size()); i++) {
                 TopicModel.Part part = real.get(i);

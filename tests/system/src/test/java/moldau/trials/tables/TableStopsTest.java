@@ -301,7 +301,7 @@ class TableStopsTest {
         });
     }
 
-    /// @param offsets of each topic; null for none
+    /// @param offsets of each topic
     private void awaitGroup(Integer... offsets) {
         Await.equal(Stream.of(offsets).toList(), () -> {
             Map<TopicPartition, OffsetAndMetadata> group =
