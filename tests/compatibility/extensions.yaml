@@ -201,6 +201,10 @@ sections:
         purpose: >-
           The process id and listeners of the running node, for `moldau server status` and `moldau server stop`.
         apache: It ignores it.
+      - names: [metrics.token]
+        since: 2.0.0
+        purpose: The bearer token for the metrics of a node with logins or ACLs.
+        apache: It ignores it.
       - names: [<partition>/<offset>.log.cut]
         since: 0.1.0
         purpose: Bytes that recovery removed from the end of a log.

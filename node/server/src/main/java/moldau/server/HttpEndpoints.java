@@ -183,9 +183,8 @@ final class HttpEndpoints implements AutoCloseable {
                 } else {
                     if (isBroker) LOG.warn("The web console is disabled: it needs a listener that accepts"
                             + " passwords or tokens, or one without authentication");
-                    boolean isPrivate = isHere(address) || !ConsolePassword.isSet(node.settings());
-                    parts.addFirst(listen(address, mayMove, services,
-                            isPrivate ? monitoring.answerOn(new Routes()) : monitoring.answerStatusOnly(new Routes())));
+                    var access = MetricsAccess.of(node.settings(), !isHere(address), _ -> isHere(address));
+                    parts.addFirst(listen(address, mayMove, services, monitoring.answerOn(new Routes(), access)));
                 }
             } catch (IOException e) {
                 LOG.warn("The web console could not start: {}", e.getMessage());
@@ -194,7 +193,9 @@ final class HttpEndpoints implements AutoCloseable {
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
         if (!others.isEmpty()) {
             try {
-                parts.addFirst(listen(address(METRICS, others, false), false, services, monitoring.answerAll()));
+                URI address = address(METRICS, others, false);
+                var access = MetricsAccess.of(node.settings(), false, _ -> true);
+                parts.addFirst(listen(address, false, services, monitoring.answerAlone(access, isHere(address))));
             } catch (IOException e) {
                 LOG.error("The listener for metrics and health checks could not start: {}", e.getMessage());
             }
@@ -250,9 +251,8 @@ final class HttpEndpoints implements AutoCloseable {
         Routes routes = new RegistryRoutes(call -> registry.as(each.clients(call))).answerOn(new Routes());
         // Metrics name topics and groups, and a reverse proxy or load balancer may run on this machine.
         boolean isPublic = place.publicUrl() != null && !isHere(place.publicUrl().url());
-        if (!isHere(place.host()) || isPublic && signOn != null) monitoring.answerStatusOnly(routes);
-        else if (isPublic) monitoring.answerBehindProxy(routes, place.publicUrl()::isUsedBy);
-        else monitoring.answerOn(routes);
+        monitoring.answerOn(routes, MetricsAccess.of(node.settings(), asks,
+                call -> isHere(place.host()) && !(isPublic && place.publicUrl().isUsedBy(call))));
         if (isPublic && !asks) {
             LOG.warn("The console asks for no login, so the proxy at {} must authenticate its users. Otherwise, set {}",
                     place.publicUrl().url(), ConsolePassword.KEY);

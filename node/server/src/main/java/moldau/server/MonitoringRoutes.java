@@ -2,8 +2,10 @@ package moldau.server;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.function.Supplier;
 import moldau.base.metrics.Exposition;
 import moldau.base.metrics.Readings;
 import moldau.base.metrics.Recent;
@@ -13,7 +15,6 @@ import moldau.broker.Vitals;
 import moldau.broker.metrics.MemoryFigures;
 import moldau.http.Answerer;
 import moldau.http.Call;
-import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.http.ServiceMemory;
 import moldau.server.watch.NodeWatch;
@@ -27,6 +28,8 @@ import moldau.server.watch.NodeWatch;
 ///   GET /ready     200, or 503 and why clients should not be sent here yet, or what has not caught up since the start
 ///   GET /may-stop  200, or 503 and what needs this node now
 /// ```
+///
+/// [MetricsAccess] decides who gets the metrics and the reasons.
 final class MonitoringRoutes {
     private final Vitals vitals;
     private final NodeProbes probes;
@@ -51,50 +54,28 @@ final class MonitoringRoutes {
     }
 
     /// Adds the monitoring routes to the console's listener, where web pages of other sites cannot call them.
-    Routes answerOn(Routes routes) {
-        return routes.get("/metrics", this::metrics).get("/health", probeHandler(vitals::ailments, "well"))
-                .get("/live", probeHandler(probes::stalledLoops, "alive"))
-                .get("/ready", probeHandler(this::unready, "ready"))
-                .get("/may-stop", call -> stop.answer(call, true));
+    Routes answerOn(Routes routes, MetricsAccess access) {
+        answerers(access).forEach(routes::get);
+        return routes;
     }
 
-    /// For a console that other machines reach. These routes require no authentication, so they do not show the
-    /// reasons for a failure, which can name directories.
-    Routes answerStatusOnly(Routes routes) {
-        return routes.get("/health", probeHandler(() -> hidden(vitals.ailments(), "unhealthy"), "well"))
-                .get("/live", probeHandler(probes::stalledLoops, "alive"))
-                .get("/ready", probeHandler(() -> hidden(unready(), "not ready"), "ready"))
-                .get("/may-stop", call -> stop.answer(call, false));
+    /// Returns the routes of the metrics listener.
+    ///
+    /// @param checksHost false on a network, where callers use names that the node cannot know
+    Routes answerAlone(MetricsAccess access, boolean checksHost) {
+        var answerers = new HashMap<>(answerers(access));
+        answerers.put("/cluster-id", call -> call.text(200, clusterId + "\n"));
+        var routes = new Routes();
+        answerers.forEach(checksHost ? routes::get : (path, answerer) -> routes.open("GET", path, answerer));
+        return routes;
     }
 
-    /// For a console on loopback that a reverse proxy also reaches. The proxy's callers get only the status.
-    Routes answerBehindProxy(Routes routes, Predicate<Call> isProxied) {
-        Answerer localMetrics = call -> {
-            if (isProxied.test(call)) throw new Refusal(404, "metrics are not served through a reverse proxy");
-            metrics(call);
-        };
-        return routes.get("/metrics", localMetrics)
-                .get("/health", call -> probeHandler(() -> isProxied.test(call)
-                        ? hidden(vitals.ailments(), "unhealthy") : vitals.ailments(), "well").answer(call))
-                .get("/live", probeHandler(probes::stalledLoops, "alive"))
-                .get("/ready", call -> probeHandler(() -> isProxied.test(call)
-                        ? hidden(unready(), "not ready") : unready(), "ready").answer(call))
-                .get("/may-stop", call -> stop.answer(call, !isProxied.test(call)));
-    }
-
-    private static List<String> hidden(List<String> reasons, String state) {
-        return reasons.isEmpty() ? reasons : List.of("The node is " + state + ". For the reasons, see the node's log,"
-                + " or request this path at the address in moldau.metrics.listeners.");
-    }
-
-    /// Returns the routes of the metrics listener, which answer any caller under any host name.
-    Routes answerAll() {
-        return new Routes().open("GET", "/metrics", this::metrics)
-                .open("GET", "/health", probeHandler(vitals::ailments, "well"))
-                .open("GET", "/live", probeHandler(probes::stalledLoops, "alive"))
-                .open("GET", "/ready", probeHandler(this::unready, "ready"))
-                .open("GET", "/may-stop", call -> stop.answer(call, true))
-                .open("GET", "/cluster-id", call -> call.text(200, clusterId + "\n"));
+    private Map<String, Answerer> answerers(MetricsAccess access) {
+        return Map.of("/metrics", call -> metrics(call, access),
+                "/health", probe(access, vitals::ailments, "well", "unhealthy"),
+                "/live", probe(access, probes::stalledLoops, "alive", "stalled"),
+                "/ready", probe(access, this::unready, "ready", "not ready"),
+                "/may-stop", call -> stop.answer(call, access.admits(call)));
     }
 
     private List<String> unready() {
@@ -117,7 +98,8 @@ final class MonitoringRoutes {
         return readings;
     }
 
-    private void metrics(Call call) throws IOException {
+    private void metrics(Call call, MetricsAccess access) throws IOException {
+        access.require(call);
         Readings readings = scraped();
         OutputStream body = call.stream(Exposition.CONTENT_TYPE);
         var page = new Exposition(body, recent, System.nanoTime());
@@ -140,16 +122,14 @@ final class MonitoringRoutes {
         return readings;
     }
 
-    private interface Question {
-        List<String> answer();
-    }
-
-    private static Answerer probeHandler(Question question, String fine) {
+    /// Everybody gets the status of a probe, so that it needs no credentials.
+    private static Answerer probe(MetricsAccess access, Supplier<List<String>> question, String fine, String ill) {
         return call -> {
-            List<String> found = question.answer();
+            List<String> reasons = question.get();
             call.with("Cache-Control", "no-store");
-            if (found.isEmpty()) call.text(200, fine + "\n");
-            else call.text(503, String.join("\n", found) + "\n");
+            if (reasons.isEmpty()) call.text(200, fine + "\n");
+            else if (access.admits(call)) call.text(503, String.join("\n", reasons) + "\n");
+            else call.text(503, "The node is " + ill + ". Whoever may read /metrics also gets the reasons here.\n");
         };
     }
 }

@@ -72,11 +72,7 @@ final class NodeClients {
     /// Returns a client listener that requires no authentication; null if there is none.
     Listener open() {
         for (Listener each : clients()) if (each.protocol() == SecurityProtocol.PLAINTEXT) return each;
-        for (Listener each : clients()) {
-            boolean isOpen = each.protocol() == SecurityProtocol.SSL
-                    && !of(each).get(AccessSettings.SSL_CLIENT_AUTH).equals("required");
-            if (isOpen) return each;
-        }
+        for (Listener each : clients()) if (Strangers.mayUse(settings, each)) return each;
         return null;
     }
 

@@ -268,10 +268,26 @@ class CallerAclsTest {
         admin.groupOffsets().commit("billing", Map.of(new TopicPartition("orders", 0), 1L));
         String tags = "{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} ";
         await(() -> {
-            String metrics = http(first, OTHER, "GET /metrics", "").body + http(second, OTHER, "GET /metrics", "").body;
+            String metrics = metrics(first) + metrics(second);
             return Stream.of("lag" + tags + "2", "lag_seconds" + tags)
                     .allMatch(each -> metrics.contains("kafka_consumergroup_" + each));
         });
+    }
+
+    private static String metrics(NodeServer server) throws Exception {
+        String token = MetricsAccess.tokenFile(server.node().settings()).read();
+        return http(server, OTHER, "GET /metrics", "", "Authorization: Bearer " + token).body;
+    }
+
+    @Test
+    void aStrangerGetsTheStatusOfProbesAndNoNames() throws Exception {
+        for (NodeServer each : List.of(first, second)) {
+            assertEquals(401, http(each, OTHER, "GET /metrics", "").status);
+            assertEquals(401, http(each, OTHER, "GET /metrics", "", "Authorization: Bearer guessed").status);
+            assertEquals(200, http(each, OTHER, "GET /live", "").status);
+            String verdict = http(each, OTHER, "GET /may-stop", "").body;
+            assertTrue(verdict.matches("may (not )?stop\n"), verdict);
+        }
     }
 
     @Test

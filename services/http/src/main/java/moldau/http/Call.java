@@ -167,6 +167,12 @@ public final class Call {
                 : "Bearer realm=\"Moldau\", error=\"invalid_token\"");
     }
 
+    /// Returns the refusal for a caller who has not sent the token of a [moldau.base.os.TokenFile].
+    public Refusal withoutToken(String file) {
+        with("WWW-Authenticate", "Bearer realm=\"Moldau\"");
+        return new Refusal(401, "send the header `Authorization: Bearer TOKEN`, with the content of " + file);
+    }
+
     /// Keeps the caller's Kafka clients open for work that continues after the response. Run the returned callback to
     /// release them.
     public Runnable holdClients() {

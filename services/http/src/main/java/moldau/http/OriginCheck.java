@@ -38,7 +38,7 @@ final class OriginCheck {
         boolean mayBePublic = publicUrl != null && (publicUrl.isShared() || call.isFromTrustedProxy());
         boolean isPublicHost = mayBePublic && publicUrl.isNamedBy(call);
         if (hosts != null && !hosts.contains(withoutPort(host)) && !isPublicHost) {
-            throw new Refusal(403, "this console does not accept requests for the host name " + host + advice(call));
+            throw new Refusal(403, "this listener does not accept requests for the host name " + host + advice(call));
         }
         if (call.method().equals("GET") || call.method().equals("HEAD")) return;
         String origin = call.header("Origin");

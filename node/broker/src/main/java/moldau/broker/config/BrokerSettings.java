@@ -240,8 +240,16 @@ public final class BrokerSettings {
                             + "`moldau.http.listeners` may name a network address, such as a container's."));
     public static final Setting<String> MOLDAU_METRICS_LISTENERS =
             TABLE.add(ofString("moldau.metrics.listeners", "").internal()
-                    .note("Another address for metrics and health checks only, such as `http://0.0.0.0:9404`. Anyone "
-                            + "who reaches it can read the names of topics and groups."));
+                    .note("Another address for metrics and health checks only, such as `http://0.0.0.0:9404`."));
+    public static final Setting<String> MOLDAU_METRICS_TOKEN_FILE =
+            TABLE.add(ofString("moldau.metrics.token.file", "").internal()
+                    .note("File with the bearer token that `/metrics` asks for; it is created if it is missing. If "
+                            + "this is empty, a node with logins or ACLs uses `metrics.token` in its metadata log "
+                            + "directory."));
+    public static final Setting<Boolean> MOLDAU_METRICS_OPEN =
+            TABLE.add(ofBoolean("moldau.metrics.open", false).internal()
+                    .note("Whether `/metrics` shows the names of topics and groups without a token, also on a node "
+                            + "with logins or ACLs."));
     public static final Setting<Integer> MOLDAU_METRICS_LAG_SERIES_MAX =
             TABLE.add(ofInt("moldau.metrics.lag.series.max", 100_000).atLeast(0).internal()
                     .note("Past so many lag series of single partitions on a node, groups without members report only "

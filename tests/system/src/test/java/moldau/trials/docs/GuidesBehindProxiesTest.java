@@ -224,8 +224,8 @@ class GuidesBehindProxiesTest {
         assertTrue(reader.output("/api/login").contains("cross-origin"), reader::transcript);
         reader.type(browser + "/metrics");
         assertFalse(reader.output("/metrics").contains("moldau_"));
-        reader.type(browser + "/metrics -H 'Host: localhost' -o /dev/null -w '%{http_code}' | grep 404");
-        reader.repeatUntil("curl -sf --noproxy '*' -o /dev/null http://127.0.0.1:" + consolePort
-                + "/metrics && echo scraped", "scraped");
+        reader.type(browser + "/metrics -H 'Host: localhost' -o /dev/null -w '%{http_code}' | grep 401");
+        reader.repeatUntil("curl -sf --noproxy '*' -o /dev/null --oauth2-bearer $(cat data/metrics.token)"
+                + " http://127.0.0.1:" + consolePort + "/metrics && echo scraped", "scraped");
     }
 }

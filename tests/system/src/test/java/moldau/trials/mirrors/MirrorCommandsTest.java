@@ -14,6 +14,7 @@ import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -38,6 +39,7 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SubjectVersion;
+import moldau.server.MetricsAccess;
 import moldau.server.NodeServer;
 import moldau.trials.kit.FreePort;
 import moldau.wire.ScramMechanism;
@@ -93,8 +95,15 @@ class MirrorCommandsTest {
         URI page = URI.create(server.consoleAddress().orElseThrow()).resolve(path);
         var last = new AtomicReference<String>();
         await(() -> text + " in " + last, () -> {
-            try (InputStream in = page.toURL().openStream()) {
-                last.set(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            try {
+                URLConnection request = page.toURL().openConnection();
+                if (path.equals("/metrics")) {
+                    request.setRequestProperty("Authorization",
+                            "Bearer " + MetricsAccess.tokenFile(server.node().settings()).read());
+                }
+                try (InputStream in = request.getInputStream()) {
+                    last.set(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                }
             } catch (IOException failed) {
                 last.set(failed.toString());
             }

@@ -63,7 +63,7 @@ class ObservedClusterTest {
         for (int id = 1; id <= 3; id++) {
             nodes.node(id).with("moldau.http.listeners", pages(id)).with("offsets.topic.num.partitions", "1")
                     .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                    .with("allow.everyone.if.no.acl.found", "true");
+                    .with("allow.everyone.if.no.acl.found", "true").with("moldau.metrics.open", "true");
         }
         brokers = nodes.start().node(1).bootstrap();
         admin = ClusterAdmin.open(Map.of("bootstrap.servers", brokers));

@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.ArrayList;
@@ -83,6 +84,7 @@ class ConsoleLogInTest {
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users=User:node;User:admin;User:ANONYMOUS",
                 "connection.failed.authentication.delay.ms=10",
+                "moldau.metrics.token.file=" + home.resolve("scraper.token"),
                 "moldau.registry.listeners=" + schemas,
                 "moldau.http.listeners=" + pages));
         lines.addAll(Pems.lines(pems.identity(Spec.of("CN=node", "127.0.0.1"))));
@@ -300,12 +302,20 @@ class ConsoleLogInTest {
     }
 
     @Test
-    void whoWatchesOverItNeedsNoPassword() throws Exception {
+    void probesNeedNoPasswordAndMetricsNeedTheirToken() throws Exception {
         try (var watcher = new Visitor()) {
             assertEquals("well\n", watcher.get("/health").body());
+            assertEquals(401, watcher.get("/metrics").statusCode());
+            var scrape = HttpRequest.newBuilder(URI.create(pages + "/metrics"))
+                    .header("Authorization", "Bearer " + Files.readString(home.resolve("scraper.token")).strip());
             // The lag is left out of an answer for which it comes too late.
             String lag = "kafka_consumergroup_lag{consumergroup=\"readers\",topic=\"orders\",";
-            while (!watcher.get("/metrics").body().contains(lag)) Await.pause();
+            while (!watcher.http.send(scrape.build(), BodyHandlers.ofString()).body().contains(lag)) Await.pause();
+
+            Files.writeString(home.resolve("scraper.token"), "another\r\n");
+            assertEquals(401, watcher.http.send(scrape.build(), BodyHandlers.discarding()).statusCode());
+            scrape.setHeader("Authorization", "Bearer another");
+            assertEquals(200, watcher.http.send(scrape.build(), BodyHandlers.discarding()).statusCode());
         }
     }
 }

@@ -110,7 +110,7 @@ class KerberosTest {
         Files.writeString(jaas, "KafkaServer { " + jaas(keytab("kafka/localhost"), "kafka/localhost") + " };");
         node = NodeProcess.in(Files.createDirectory(home.resolve("node")))
                 .withJvmOption("-D" + CONF + "=" + conf, "-Djava.security.auth.login.config=" + jaas)
-                .start(lines(at, List.of("moldau.http.listeners=" + pages)));
+                .start(lines(at, List.of("moldau.http.listeners=" + pages, "moldau.metrics.open=true")));
         try (Admin admin = Admin.create(theirs("root"))) {
             admin.createTopics(List.of(new NewTopic("safe", 1, (short) 1))).all().get();
             admin.createAcls(List.of(new AclBinding(

@@ -90,6 +90,7 @@ final class SignOnCluster implements AutoCloseable {
                 "moldau.oidc.client.secret", ProviderProcess.CLIENT_SECRET,
                 "group.consumer.min.heartbeat.interval.ms", "" + HEARTBEAT_MS,
                 "group.consumer.heartbeat.interval.ms", "" + HEARTBEAT_MS,
+                "moldau.metrics.open", "true",
                 "moldau.audit.dir", home.resolve("audit").toString(),
                 "moldau.oidc.console.url", provider.balancer));
         return settings;

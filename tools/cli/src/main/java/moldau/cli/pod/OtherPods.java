@@ -1,6 +1,7 @@
 package moldau.cli.pod;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -15,10 +16,13 @@ import java.util.stream.Stream;
 import moldau.base.Web;
 import moldau.base.fault.WebFault;
 import moldau.base.os.OsWeb;
+import moldau.base.os.TokenFile;
 import moldau.cli.pod.Founding.Metadata;
 
-/// Queries the other pods on their metrics port, which needs no authentication and no quorum.
-record OtherPods(int port) {
+/// Queries the other pods on their metrics port, which needs no quorum.
+///
+/// @param token the token for metrics, which all pods share if they ask for one
+record OtherPods(int port, TokenFile token) {
     static final String LOG_END = "kafka_server_raftmetrics_log_end_offset ";
 
     private static final int TIMEOUT_MS = 5_000;
@@ -47,7 +51,16 @@ record OtherPods(int port) {
 
     private <T> T get(String host, String path, OsWeb.BodyReader<T> reader) throws URISyntaxException {
         String url = new URI("http", null, host, port, path, null, null).toString();
-        return OsWeb.WEB.read(new Web.Request(url, Map.of(), null), ROUTE, reader);
+        return OsWeb.WEB.read(new Web.Request(url, headers(), null), ROUTE, reader);
+    }
+
+    private Map<String, String> headers() {
+        try {
+            return Map.of("Authorization", "Bearer " + token.read());
+        } catch (IOException _) {
+            // A cluster without logins has no token.
+            return Map.of();
+        }
     }
 
     private static Stream<String> lines(InputStream body) {

@@ -22,6 +22,7 @@ import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.server.MetricsAccess;
 import moldau.server.NodeStorage;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
@@ -58,7 +59,7 @@ public final class PodPreparation {
                     given.get("--rack-label", "")));
         }
         URI metrics = URI.create(node.settings().given().get("moldau.metrics.listeners"));
-        var pods = new OtherPods(metrics.getPort());
+        var pods = new OtherPods(metrics.getPort(), MetricsAccess.tokenFile(node));
         var ids = new ClusterIds(otherControllers(node), pods::clusterId);
         Path meta = Path.of(node.metadataLogDir(), MetaProperties.FILE.text());
         if (Files.notExists(meta)) {

@@ -61,6 +61,8 @@ public final class TableCommand {
                         .value("--keep-snapshots", "duration", "how long replaced snapshots stay (default: 1h)")
                         .value("--group", "name", "the consumer group that shows the lag (default: moldau-tables)")
                         .value("--metrics", "[host:]port", "serve /metrics for Prometheus (default host: 127.0.0.1)")
+                        .value(WriterMetrics.TOKEN_FILE, "file", "the bearer token that /metrics asks for (default with"
+                                + " a login to the cluster: ./" + WriterMetrics.DEFAULT_FILE + ")")
                         .value("--memory", "MB", "what the whole process may use (default: 1024)")
                         .value("--work-dir", "directory", "for temporary files (default: the system's)")));
     }

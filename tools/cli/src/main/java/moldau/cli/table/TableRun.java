@@ -2,18 +2,13 @@ package moldau.cli.table;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import moldau.base.Printable;
-import moldau.base.metrics.Exposition;
-import moldau.base.metrics.Recent;
 import moldau.base.os.CodecDirectory;
 import moldau.cli.options.Arguments;
 import moldau.cli.schema.SchemaSource;
@@ -26,12 +21,10 @@ import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.http.HttpListener;
-import moldau.http.Routes;
 import moldau.registry.format.SchemaType;
 import moldau.registry.record.ReadAs;
 import moldau.registry.rest.RegistryClient;
 import moldau.tables.TableCluster;
-import moldau.tables.TableMetrics;
 import moldau.tables.TableTarget;
 import moldau.tables.TableWriter;
 import moldau.tables.WriterSettings;
@@ -67,7 +60,7 @@ final class TableRun {
                     var parts = new TableWriter.Parts(new TableCluster(cluster.admin(), cluster.settings()), registry,
                             place, work, settings, stopping::isAsked);
                     var writer = new TableWriter(targets, parts, new TableLog(terminal));
-                    try (HttpListener _ = serveMetrics(terminal, given, writer)) {
+                    try (HttpListener _ = WriterMetrics.serve(terminal, given, cluster, writer)) {
                         boolean isInOrder = writer.run(given.has("--until-caught-up"));
                         if (stopping.isAsked()) return Exit.OK;
                         // DuckDB deletes its library in a hook, if it had to unpack it. After a signal, waiting for
@@ -148,25 +141,6 @@ final class TableRun {
         } catch (IOException _) {
             throw Failure.of(Exit.FAILED, "M-2271 TABLE_FAILED", "cannot create temporary files in " + parent)
                     .hint("choose another directory", "--work-dir");
-        }
-    }
-
-    /// Returns null if no metrics are wanted.
-    private static HttpListener serveMetrics(Terminal terminal, Arguments given, TableWriter writer) {
-        if (!given.has("--metrics")) return null;
-        Matcher address = Pattern.compile("(?:(.+):)?(\\d{1,5})").matcher(given.get("--metrics", ""));
-        if (!address.matches() || Integer.parseInt(address.group(2)) > 65_535) {
-            throw given.grammar().misused("--metrics needs a port, or host:port");
-        }
-        Routes routes = new Routes().open("GET", "/metrics", call -> call.send(200, Exposition.CONTENT_TYPE, Exposition
-                .text(TableMetrics.of(writer.health()), new Recent(), 0).getBytes(StandardCharsets.UTF_8)));
-        try {
-            HttpListener listener = HttpListener.start(Objects.requireNonNullElse(address.group(1), "127.0.0.1"),
-                    Integer.parseInt(address.group(2)), false, routes);
-            terminal.err().println("The metrics are at " + listener.address() + "/metrics");
-            return listener;
-        } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", "cannot serve the metrics: " + e.getMessage());
         }
     }
 }

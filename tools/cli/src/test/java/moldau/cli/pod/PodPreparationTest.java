@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import moldau.base.os.TokenFile;
 import moldau.base.tls.Authority;
 import moldau.cli.pod.Founding.Metadata;
 import moldau.cli.terminal.Failure;
@@ -75,7 +76,7 @@ class PodPreparationTest {
     @Test
     void aPodThatWaitsForTheIdSaysThatItHasNoMetadataAndNoId() {
         try (var sign = new EmptyVolumeResponder("127.0.0.1", 0)) {
-            var pods = new OtherPods(sign.port());
+            var pods = new OtherPods(sign.port(), new TokenFile(Path.of("no-token")));
 
             assertEquals(Metadata.NONE, pods.metadata("127.0.0.1"));
             assertNull(pods.clusterId("127.0.0.1"));
