@@ -9,7 +9,7 @@ fi
 if [ "$1" = -daemon ]; then
   shift
   LOG_DIR=${LOG_DIR:-$MOLDAU_HOME/logs}
-  mkdir -p "$LOG_DIR"
+  prepare_log "$LOG_DIR/kafkaServer.out"
   # A terminal that closes sends SIGHUP, which would shut the node down.
   trap '' HUP
   ( launch kafka-server-start "$@" ) > "$LOG_DIR/kafkaServer.out" 2>&1 < /dev/null &

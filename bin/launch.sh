@@ -187,6 +187,13 @@ become_java() {
   exec "$JDK/bin/java" "$@"
 }
 
+# A log has the names of topics, users and hosts. If the operator has given its file to a group, that stays.
+prepare_log() { # FILE
+  mkdir -p "${1%/*}"
+  (umask 077 && : >> "$1")
+  [ ! -f "$1" ] || [ -L "$1" ] || chmod o= "$1" 2> /dev/null || true
+}
+
 # run FILE.java [ARGS...]: a program in one file, with our client and Streams at hand.
 run() {
   case ${1:-} in -h | --help) launch help run ;; esac
@@ -251,6 +258,8 @@ launch() {
   [ -t 1 ] && tty=${tty}o
   [ -t 2 ] && tty=${tty}e
   [ "${MOLDAU_ROLE:-}" = server ] && find_jmx
+  # This is for the files that the JVM writes by itself, such as crash reports and flight recordings.
+  [ "${MOLDAU_ROLE:-}" != server ] || umask o=
   become_java "${args[@]}" -Dmoldau.tty="$tty" -Dmoldau.began="${EPOCHREALTIME:-}" \
     -cp "$LIB/moldau-cli.jar$more_jars" moldau.cli.Main "$@"
 }

@@ -38,7 +38,7 @@ prepare_worker() { # COMMAND [ARGS...]
 launch_worker() { # SCRIPT NAME_OF_LOG [-daemon] [ARGS...]
   [ "${3:-}" = -daemon ] || launch "$1" "${@:3}"
   LOG_DIR=${LOG_DIR:-$MOLDAU_HOME/logs}
-  mkdir -p "$LOG_DIR"
+  prepare_log "$LOG_DIR/$2.out"
   trap '' HUP
   (launch "$1" "${@:4}") > "$LOG_DIR/$2.out" 2>&1 < /dev/null &
   disown

@@ -48,8 +48,10 @@ debian() {
 writes_a_table_by_its_unit() {
   local of_node=$unit unit=$SCRATCH/$TRIAL/moldau-table@example.service NODE LOG variables code=0
   sed 's/%i/example/g' "$ROOT/lib/systemd/system/moldau-table@.service" > "$unit"
-  ! grep -E '^(NoNew|Private|Protect|Restrict|Lock|Remove|SystemCall|UMask|User|Group)' "$of_node" | grep -vxFf "$unit" \
+  ! grep -E '^(NoNew|Private|Protect|Restrict|Lock|Remove|SystemCall|UMask|User)' "$of_node" | grep -vxFf "$unit" \
     || fail "the writer's unit lacks a restriction of the node's"
+  as_root getent group "$(of_unit Group)"
+  [ "$(of_unit Group)" != moldau ] || fail "the readers of tables would be in the node's group"
   as_root install -d -o moldau -g moldau "/var/lib/$(of_unit StateDirectory)" "/var/cache/$(of_unit CacheDirectory)"
   read -ra variables <<< "$(of_unit Environment)"
   spawn "${variables[@]}" sh -ac ". $(of_unit EnvironmentFile); TOPICS=clicks; cd $(of_unit WorkingDirectory)

@@ -48,6 +48,9 @@ public interface Disk {
 
     boolean isDirectory(Path path);
 
+    /// Hides an existing directory from the machine's other users. What this disk creates is hidden from the start.
+    default void makePrivate(Path directory) {}
+
     /// Takes the right to write from the file, for all: what is frozen stays as it is. A hint for
     /// people and tools; open files and `delete` do not mind.
     default void makeReadOnly(Path path) {}

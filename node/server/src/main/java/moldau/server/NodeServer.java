@@ -1,5 +1,6 @@
 package moldau.server;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,11 +8,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import moldau.base.Containment;
 import moldau.base.os.JobGuard;
 import moldau.base.os.JvmMemory;
 import moldau.base.os.OsWorld;
 import moldau.base.os.Periodic;
+import moldau.base.os.PrivateFiles;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
@@ -118,12 +121,19 @@ public final class NodeServer implements AutoCloseable {
         try {
             world.openAuditLog();
             Node node = Node.launch(world, settings, clusterId, folder.plugins(), UnaryOperator.identity());
+            warnOfOpenDirectories(settings);
             return new NodeServer(world, node, folder);
         } catch (RuntimeException | Error e) {
             world.close();
             folder.close();
             throw e;
         }
+    }
+
+    private static void warnOfOpenDirectories(NodeSettings settings) {
+        Stream.concat(settings.logDirs().stream(), Stream.of(settings.metadataLogDir())).distinct()
+                .filter(each -> PrivateFiles.isOpen(Path.of(each))).forEach(each -> LOG.warn(
+                        "Other users can look into {}, and the node cannot change its permissions.", each));
     }
 
     private static OsWorld.Options options(NodeSettings settings) {

@@ -89,6 +89,10 @@ public final class BackupStore implements AutoCloseable {
         return keys.encrypts();
     }
 
+    boolean isDirectory() {
+        return objects instanceof FolderStore;
+    }
+
     /// Makes this store reject unencrypted manifests if it has keys. They are not signed, so anybody who can write to
     /// the location could have forged them.
     public void refuseUnencryptedIfKeyed() {
@@ -368,7 +372,7 @@ public final class BackupStore implements AutoCloseable {
 
     /// A directory is removed with its last file, so its files go one after the other.
     void deleteAll(Collection<String> all) {
-        Workers.forEach(List.copyOf(all), objects instanceof FolderStore ? 1 : Workers.WAITING_THREADS, this::delete);
+        Workers.forEach(List.copyOf(all), isDirectory() ? 1 : Workers.WAITING_THREADS, this::delete);
     }
 
     /// Whether a file exists, whatever the listings say.

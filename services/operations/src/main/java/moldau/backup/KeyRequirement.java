@@ -11,8 +11,9 @@ import moldau.client.engine.admin.AdminConfigs;
 
 /// Decides whether a backup without a key may be written.
 ///
-/// One that stores in clear text what is protected elsewhere goes on with a warning, because a cluster without backups
-/// is the greater danger. It is refused if the cluster demands encryption, or if the location is encrypted so far.
+/// One that has in clear text what is protected elsewhere is refused in a bucket, whose owner could read it. In a
+/// directory it is as private as the node's own files, and goes on with a warning. Any backup without a key is refused
+/// if the cluster demands encryption, or if the location is encrypted so far.
 final class KeyRequirement {
     private static final String REQUIRED = "moldau.backup.require.encryption";
     private static final String TIER_PREFIX = "remote.log.storage.manager.impl.prefix";
@@ -53,7 +54,7 @@ final class KeyRequirement {
     }
 
     /// Checks an unencrypted backup that the operator has not explicitly allowed. Fails if the last backup was
-    /// encrypted, and warns if secrets are exposed.
+    /// encrypted or if a bucket would get secrets, and warns if a directory does.
     ///
     /// @param tierLeaders the brokers that lead the backup's tiered partitions
     /// @return whether the backup stores secrets in clear text
@@ -67,6 +68,9 @@ final class KeyRequirement {
                 : mayEncryptTier(tierLeaders) ? "records that are encrypted in remote storage"
                 : null;
         if (exposed == null) return false;
+        if (!store.isDirectory()) {
+            throw BackupFailure.refused("the bucket would get " + exposed + " in clear text. " + REMEDY);
+        }
         notes.accept("THIS BACKUP IS NOT ENCRYPTED, and stores " + exposed + " in clear text.");
         // The remedy is a separate note, because the command truncates long notes.
         notes.accept(REMEDY + ".");

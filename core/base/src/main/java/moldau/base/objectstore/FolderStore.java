@@ -60,6 +60,7 @@ public final class FolderStore implements ObjectStore {
         var path = new Path(key);
         return inFolder(() -> {
             make(path.parent());
+            hideTopFolder(key);
             return new FileUpload(path, disk.open(new Path(unfinishedKey + UNFINISHED), Disk.Mode.CREATE));
         });
     }
@@ -68,6 +69,12 @@ public final class FolderStore implements ObjectStore {
         if (folder.equals(Path.ROOT) || disk.isDirectory(folder)) return;
         make(folder.parent());
         disk.createDirectory(folder);
+    }
+
+    /// The store's own folder may be shared with other programs, so only what is written into is made private.
+    private void hideTopFolder(String key) {
+        int slash = key.indexOf('/');
+        if (slash > 0) disk.makePrivate(new Path(key.substring(0, slash)));
     }
 
     private final class FileUpload implements Upload {

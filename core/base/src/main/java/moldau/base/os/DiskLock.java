@@ -7,6 +7,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
 import moldau.base.fault.DiskFault;
 
 /// `.lock` in a log directory: an empty file under the kernel's lock, the one that Apache Kafka takes
@@ -23,8 +24,8 @@ final class DiskLock {
     void take() {
         if (held != null) return;
         try {
-            channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
-                    StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+            channel = PrivateFiles.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ,
+                    StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
             held = channel.tryLock();
         } catch (OverlappingFileLockException e) {
             // Another node in this process.

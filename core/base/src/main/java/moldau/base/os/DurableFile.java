@@ -8,14 +8,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
@@ -28,7 +28,9 @@ import java.util.UUID;
 public enum DurableFile {
     /// A new file gets the usual permissions. One that is replaced keeps its own, and a symbolic link is followed.
     ORDINARY,
-    /// Only the owner can read the file, from the moment that it is created.
+    /// For records and state, with the permissions that [PrivateFiles] gives.
+    PRIVATE,
+    /// For a password or a key. Only the owner can read the file, from the moment that it is created.
     SECRET;
 
     /// Writes the text as UTF-8, in the place of what the file may have.
@@ -50,7 +52,7 @@ public enum DurableFile {
 
     /// Of several processes that create the same file at once, one succeeds.
     ///
-    /// @throws java.nio.file.FileAlreadyExistsException if the file exists; it is then left as it is
+    /// @throws FileAlreadyExistsException if the file exists; it is then left as it is
     public void create(Path file, byte[] content) throws IOException {
         write(file, content, false, draft -> {
             try {
@@ -62,17 +64,39 @@ public enum DurableFile {
         });
     }
 
-    /// Creates a directory and its missing parents, so that a power failure does not take them and their files.
+    /// Creates a directory and its missing parents, so that a power failure does not take them and their files. A
+    /// directory for [#PRIVATE] files is made private also if it exists.
     ///
     /// @return `directory`
     public Path createDirectories(Path directory) throws IOException {
         Path whole = directory.toAbsolutePath();
-        Path existing = whole;
-        while (existing.getParent() != null && !Files.isDirectory(existing)) existing = existing.getParent();
-        if (existing.equals(whole)) return directory;
-        Files.createDirectories(whole, permissions(whole, this == SECRET, "rwx------"));
-        for (Path made = whole; !made.equals(existing); made = made.getParent()) flushNames(made.getParent());
+        if (!Files.isDirectory(whole)) createMissing(whole);
+        if (this == PRIVATE) PrivateFiles.restrict(whole);
         return directory;
+    }
+
+    private void createMissing(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent == null) throw new NoSuchFileException(directory.toString());
+        if (!Files.isDirectory(parent)) ofParent(parent).createMissing(parent);
+        try {
+            switch (this) {
+                case ORDINARY -> Files.createDirectory(directory);
+                case PRIVATE -> PrivateFiles.createDirectory(directory);
+                case SECRET -> Files.createDirectory(directory, PrivateFiles.initially(directory, "rwx------"));
+            }
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(directory)) throw e;
+        }
+        flushNames(parent);
+    }
+
+    /// The parents of a private directory get the usual permissions, so that root can create it and give it away.
+    /// Where a group shares the files, they pass that on.
+    private DurableFile ofParent(Path parent) {
+        Path existing = parent;
+        while (existing.getParent() != null && !Files.isDirectory(existing)) existing = existing.getParent();
+        return this == PRIVATE && !PrivateFiles.isShared(existing) ? ORDINARY : this;
     }
 
     /// Flushes the entries of a directory, where the platform can do that.
@@ -103,8 +127,7 @@ public enum DurableFile {
         Path draft = directory.resolve("." + UUID.randomUUID() + ".tmp");
         try {
             uninterrupted(() -> {
-                var hidden = permissions(draft, this == SECRET || inherits, "rw-------");
-                try (FileChannel out = FileChannel.open(draft, Set.of(CREATE_NEW, WRITE), hidden)) {
+                try (FileChannel out = (inherits ? SECRET : this).openNew(draft)) {
                     if (inherits) inherit(file, draft);
                     for (ByteBuffer rest = ByteBuffer.wrap(content); rest.hasRemaining(); ) out.write(rest);
                     out.force(true);
@@ -119,6 +142,15 @@ public enum DurableFile {
         flushNames(directory);
     }
 
+    private FileChannel openNew(Path file) throws IOException {
+        var options = Set.of(CREATE_NEW, WRITE);
+        return switch (this) {
+            case ORDINARY -> FileChannel.open(file, options);
+            case PRIVATE -> PrivateFiles.open(file, options);
+            case SECRET -> FileChannel.open(file, options, PrivateFiles.initially(file, "rw-------"));
+        };
+    }
+
     private static void inherit(Path file, Path draft) throws IOException {
         var view = Files.getFileAttributeView(draft, PosixFileAttributeView.class);
         if (view == null) return;
@@ -130,13 +162,6 @@ public enum DurableFile {
         } catch (FileSystemException _) {
             // Only root can give a file away, and some file systems have no owners.
         }
-    }
-
-    private static FileAttribute<?>[] permissions(Path path, boolean isHidden, String ofOwner) {
-        if (!isHidden || !path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            return new FileAttribute<?>[0];
-        }
-        return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(ofOwner))};
     }
 
     /// A channel refuses a thread that has been interrupted, such as one that saves its state before it ends.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -82,7 +83,11 @@ final class OsDisk implements Disk {
     public Disk.File open(Path path, Mode mode) {
         java.nio.file.Path real = real(path);
         try {
-            return new OsFile(path, real, FileChannel.open(real, options(mode)));
+            return new OsFile(path, real, switch (mode) {
+                case READ -> FileChannel.open(real, READ);
+                case WRITE -> PrivateFiles.open(real, WRITE);
+                case CREATE -> PrivateFiles.open(real, CREATE);
+            });
         } catch (IOException e) {
             refuseLink(real);
             throw Faults.of(e, "open", real, mode == Mode.READ ? 0 : 1);
@@ -97,14 +102,6 @@ final class OsDisk implements Disk {
     @Override
     public boolean hasFilesToSpare() {
         return Descriptors.areFilesToSpare();
-    }
-
-    private static Set<OpenOption> options(Mode mode) {
-        return switch (mode) {
-            case READ -> READ;
-            case WRITE -> WRITE;
-            case CREATE -> CREATE;
-        };
     }
 
     @Override
@@ -153,9 +150,9 @@ final class OsDisk implements Disk {
         java.nio.file.Path real = real(path);
         try {
             if (path.text().isEmpty()) {
-                DurableFile.ORDINARY.createDirectories(real);
+                DurableFile.PRIVATE.createDirectories(real);
             } else {
-                Files.createDirectory(real);
+                PrivateFiles.createDirectory(real);
             }
         } catch (FileAlreadyExistsException e) {
             if (!isDirectory(path)) throw Faults.of(e, "create directory", real, 0);
@@ -195,12 +192,21 @@ final class OsDisk implements Disk {
     }
 
     @Override
+    public void makePrivate(Path directory) {
+        PrivateFiles.restrict(realDirectory(directory));
+    }
+
+    @Override
     public void makeReadOnly(Path path) {
         java.nio.file.Path real = real(path);
         try {
-            Files.setPosixFilePermissions(real, Set.of(PosixFilePermission.OWNER_READ));
-        } catch (UnsupportedOperationException e) {
-            // A file system without such rights.
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(real);
+            permissions.retainAll(Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.GROUP_READ));
+            Files.setPosixFilePermissions(real, permissions);
+        } catch (NoSuchFileException e) {
+            throw Faults.of(e, "make read-only", real, 0);
+        } catch (UnsupportedOperationException | FileSystemException _) {
+            // The file system has no permissions, or the file is from a start under another user id.
         } catch (IOException e) {
             throw Faults.of(e, "make read-only", real, 0);
         }

@@ -16,12 +16,47 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a power failure leaves of such files is tried on real file systems, by `tests/power`.
 @DisabledOnOs(OS.WINDOWS)
 class DurableFileTest {
     @TempDir
     Path home;
+
+    @Test
+    void aPrivateDirectoryIsClosedAlsoIfItExistsButItsParentsAreNot() throws IOException {
+        Path usual = Files.createDirectory(home.resolve("usual"));
+        Path made = DurableFile.PRIVATE.createDirectories(home.resolve("parent/made"));
+        DurableFile.PRIVATE.replace(made.resolve("file"), "text");
+        assertEquals(permissions(usual), permissions(made.getParent()));
+        assertEquals("rwx------", permissions(made));
+        assertEquals("rw-------", permissions(made.resolve("file")));
+
+        Files.setAttribute(usual, "unix:mode", 0777);
+        assertEquals("rwx------", permissions(DurableFile.PRIVATE.createDirectories(usual)));
+        Files.setAttribute(usual, "unix:mode", 01777);
+        assertEquals("rwxrwxrwx", permissions(DurableFile.PRIVATE.createDirectories(usual)));
+    }
+
+    @Test
+    void aDirectoryWithTheSetgidBitPassesOnWhatItsGroupMayDo() throws IOException {
+        Files.setAttribute(home, "unix:mode", 02775);
+        Path made = DurableFile.PRIVATE.createDirectories(home.resolve("parent/made"));
+        DurableFile.PRIVATE.replace(made.resolve("file"), "text");
+        DurableFile.SECRET.replace(made.resolve("key"), "text");
+        assertEquals("rwxrwx---", permissions(made));
+        assertEquals("rw-rw----", permissions(made.resolve("file")));
+        assertEquals("rw-------", permissions(made.resolve("key")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0755, false, 0700", "0777, false, 0700", "0770, false, 0700", "02755, false, 02750",
+        "02777, false, 02770", "02700, false, 02700", "0755, true, 0770", "02755, true, 02770"})
+    void onlyTheSetgidBitOrAnArbitraryIdLetsTheGroupIn(String model, boolean hasArbitraryId, String expected) {
+        assertEquals(Integer.decode(expected), PrivateFiles.directoryMode(Integer.decode(model), hasArbitraryId));
+    }
 
     @Test
     void aReplacedFileKeepsItsPermissionsAndItsLink() throws IOException {

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.HashMap;
+import moldau.base.Disk;
 import moldau.base.LogDir;
+import moldau.base.Path;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.base.objectstore.ChunkSeal;
@@ -24,8 +26,11 @@ public final class TierStores {
     /// @param node the settings of a node that has remote storage
     public static ObjectStore open(World world, Settings node) {
         Settings store = TierStoreSettings.store(node);
-        return TierStoreSettings.place(node) == TierStoreSettings.Place.BUCKET ? bucket(world, store)
-                : new FolderStore(world.disk(new LogDir(store.get(TierStoreSettings.ROOT))));
+        if (TierStoreSettings.place(node) == TierStoreSettings.Place.BUCKET) return bucket(world, store);
+        Disk disk = world.disk(new LogDir(store.get(TierStoreSettings.ROOT)));
+        // Its entries have the names of topics.
+        disk.makePrivate(Path.ROOT);
+        return new FolderStore(disk);
     }
 
     public static ObjectStore bucket(World world, Settings store) {

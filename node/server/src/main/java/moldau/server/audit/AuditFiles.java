@@ -11,8 +11,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +20,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import moldau.base.os.DurableFile;
+import moldau.base.os.PrivateFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,10 +103,10 @@ public final class AuditFiles implements AuditLog.Sink {
     }
 
     private void open() throws IOException {
-        if (!Files.isDirectory(dir)) Files.createDirectories(dir, permissions("rwxr-x---"));
-        file = FileChannel.open(current,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
-                permissions("rw-r-----"));
+        // An existing directory may hold other programs' logs, so it stays as it is.
+        if (!Files.isDirectory(dir)) DurableFile.PRIVATE.createDirectories(dir);
+        file = PrivateFiles.open(current,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
         try {
             if (file.tryLock() == null) throw new OverlappingFileLockException();
             identity = Files.readAttributes(current, BasicFileAttributes.class).fileKey();
@@ -114,11 +114,6 @@ public final class AuditFiles implements AuditLog.Sink {
             close();
             throw e instanceof IOException io ? io : new IOException("another node is writing " + current);
         }
-    }
-
-    private FileAttribute<?>[] permissions(String text) {
-        if (!dir.getFileSystem().supportedFileAttributeViews().contains("posix")) return new FileAttribute<?>[0];
-        return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))};
     }
 
     @Override
@@ -189,8 +184,8 @@ public final class AuditFiles implements AuditLog.Sink {
     private void deleteOldest() throws IOException {
         List<AuditFile> whole = rotated().stream().filter(AuditFile::isWhole).toList();
         for (AuditFile each : whole.subList(0, Math.max(0, whole.size() - kept))) {
-            Path changes = Files.createDirectories(dir.resolve(KeptChanges.DIRECTORY), permissions("rwxr-x---"));
-            KeptChanges.save(each.path, changes, permissions("rw-r-----"));
+            Path changes = DurableFile.PRIVATE.createDirectories(dir.resolve(KeptChanges.DIRECTORY));
+            KeptChanges.save(each.path, changes);
             Files.delete(each.path);
         }
         KeptChanges.trim(rotated().stream().filter(each -> !each.isWhole).map(AuditFile::path).toList(),

@@ -4,16 +4,15 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Set;
 import moldau.base.os.DurableFile;
+import moldau.base.os.PrivateFiles;
 
 /// Saves the changes in a file of the audit log before rotation deletes it. However many logins and refusals there are,
 /// only newer changes can then push a change out.
@@ -26,12 +25,12 @@ final class KeptChanges {
     /// The copy is whole and durable when this returns. After a crash, the next rotation makes it again.
     ///
     /// @param to a directory that exists
-    static void save(Path rotated, Path to, FileAttribute<?>... permissions) throws IOException {
+    static void save(Path rotated, Path to) throws IOException {
         Path partial = to.resolve("." + rotated.getFileName());
         // This encoding leaves all bytes as they are, also those of a damaged line.
         try (BufferedReader lines = Files.newBufferedReader(rotated, StandardCharsets.ISO_8859_1);
-                var file = FileChannel.open(partial, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-                        StandardOpenOption.TRUNCATE_EXISTING), permissions)) {
+                var file = PrivateFiles.open(partial, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+                        StandardOpenOption.TRUNCATE_EXISTING))) {
             Writer out = Channels.newWriter(file, StandardCharsets.ISO_8859_1);
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 // Keep the `EntriesLost` lines too, so that a gap stays visible as long as the changes around it.

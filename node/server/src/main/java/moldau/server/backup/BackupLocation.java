@@ -3,7 +3,6 @@ package moldau.server.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import moldau.base.World;
 import moldau.base.objectstore.FolderStore;
 import moldau.base.objectstore.KeyRing;
 import moldau.base.objectstore.ObjectStore;
+import moldau.base.os.PrivateFiles;
 import moldau.base.settings.Settings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TierStoreSettings;
@@ -111,9 +111,7 @@ public final class BackupLocation {
         if (Files.isDirectory(path)) return path.toString();
         if (!creates) throw BackupFailure.notFound("there is no directory " + location);
         try {
-            // Only the owner gets access, because a backup holds all records and the users' credentials.
-            Files.createDirectory(path, PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rwx------")));
+            PrivateFiles.createDirectory(path);
             return path.toString();
         } catch (IOException e) {
             throw BackupFailure.refused("cannot create the directory " + location + (Files.exists(path)

@@ -48,7 +48,7 @@ final class FailoverHistory {
         if (saved == null) saved = read();
         List<Failover> all = all();
         if (all.equals(saved)) return;
-        DurableFile.ORDINARY.replace(file, all.stream().map(each -> each.atMs() + " " + each.nodeId() + " "
+        DurableFile.PRIVATE.replace(file, all.stream().map(each -> each.atMs() + " " + each.nodeId() + " "
                 + each.waitedMs() + " " + URLEncoder.encode(each.kind(), UTF_8) + " "
                 + URLEncoder.encode(each.evidence(), UTF_8)).toList());
         saved = all;

@@ -46,6 +46,6 @@ record WarningsFile(Path directory) {
         List<String> lines = open.stream().map(each -> each.rule() + " " + each.node() + " " + each.sinceMs() + " "
                 + URLEncoder.encode(each.subject(), StandardCharsets.UTF_8) + " "
                 + URLEncoder.encode(each.title(), StandardCharsets.UTF_8)).toList();
-        DurableFile.ORDINARY.replace(directory.resolve(NAME), lines);
+        DurableFile.PRIVATE.replace(directory.resolve(NAME), lines);
     }
 }

@@ -9,10 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import java.util.stream.Stream;
+import moldau.base.os.DurableFile;
 import moldau.base.os.FileTree;
 
 /// The local directory of one process, for the files of the current round. Nothing in it is needed after a restart.
@@ -20,7 +18,6 @@ public final class WorkFolder implements AutoCloseable {
     private static final String PREFIX = "moldau-table-";
     private static final String LOCK = "lock";
     private static final String SNAPPY_FOLDER = "org.xerial.snappy.tempdir";
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     private final Path path;
     private final FileChannel lock;
@@ -52,7 +49,7 @@ public final class WorkFolder implements AutoCloseable {
 
     Path emptyFolder(String name) throws IOException {
         // A cleaner of temporary directories may have deleted that of a table which has long been stopped.
-        if (!Files.exists(path)) Files.createDirectory(path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+        DurableFile.SECRET.createDirectories(path);
         FileTree.delete(path.resolve(name));
         return Files.createDirectory(path.resolve(name));
     }

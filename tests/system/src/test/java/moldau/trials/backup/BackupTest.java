@@ -609,6 +609,14 @@ class BackupTest {
             Path config = Files.write(backups.resolve("bucket.properties"), s3.settings().entrySet().stream()
                     .map(it -> it.getKey().replace("rsm.config.", "") + "=" + it.getValue())
                     .filter(line -> line.startsWith("storage.")).toList());
+            site.admin.users().set("cloudy", ScramMechanism.SHA_512, 4096, new Secret("secret"));
+            Said refused = site.say("backup", "s3://tier/prod", "--topics", "cloud", "--store-config", config);
+            site.admin.users().remove("cloudy", ScramMechanism.SHA_512);
+            assertEquals(1, refused.exit(), refused.err());
+            assertTrue(refused.err().contains("the credentials of users in clear text"), refused.err());
+            assertTrue(refused.err().contains("--allow-unencrypted"), refused.err());
+            assertEquals(List.of(), Site.files(backups, ".jsonl"));
+
             site.backUp("s3://tier/prod", "--topics", "cloud", "--store-config", config);
             site.write("cloud", "three");
             site.backUp("s3://tier/prod/", "--topics", "cloud", "--store-config", config, "--keep", 1);

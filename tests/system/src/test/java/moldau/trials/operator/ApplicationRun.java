@@ -128,7 +128,7 @@ final class ApplicationRun {
                 if (key.contains("records/") && slowUploads.getAndDecrement() > 0) pass(1_200);
             });
             at.universe.run(at.chance.below(10 * Workplace.MILLI));
-            id.set(at.must(home, "backup", location).out().split(" ")[2]);
+            id.set(at.must(home, "backup", location, "--allow-unencrypted").out().split(" ")[2]);
             at.bucket.beforeEachUse(_ -> {});
         });
         backups.add(new Saved(

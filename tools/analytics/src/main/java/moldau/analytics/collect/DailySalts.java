@@ -41,7 +41,7 @@ public final class DailySalts {
     private final Map<LocalDate, Mac> hashes = new HashMap<>();
 
     public DailySalts(Path directory) throws IOException {
-        this.directory = DurableFile.ORDINARY.createDirectories(directory);
+        this.directory = DurableFile.PRIVATE.createDirectories(directory);
         deleteExpired(Instant.now());
     }
 
@@ -72,7 +72,7 @@ public final class DailySalts {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
         try {
-            DurableFile.SECRET.create(file, salt);
+            DurableFile.PRIVATE.create(file, salt);
         } catch (FileAlreadyExistsException _) {
             // An import that shares the directory has created the file first, so its salt is used.
         }

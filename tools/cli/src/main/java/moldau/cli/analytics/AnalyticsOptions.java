@@ -166,7 +166,7 @@ final class AnalyticsOptions {
     private String password() throws IOException {
         Path file = passwordFile();
         if (file != null && !given.has("--password-file") && !Files.exists(file)) {
-            DurableFile.ORDINARY.createDirectories(directory());
+            if (!Files.isDirectory(directory())) DurableFile.PRIVATE.createDirectories(directory());
             DurableFile.SECRET.create(file, (HttpListener.random() + "\n").getBytes(UTF_8));
         }
         String password = (file == null ? terminal.environment().get(PASSWORD_VARIABLE) : text(file)).strip();

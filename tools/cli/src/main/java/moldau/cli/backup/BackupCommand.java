@@ -47,7 +47,7 @@ public final class BackupCommand {
                 .value("--topics", "regex", "back up only the topics whose whole name matches, and the schemas")
                 .value("--keep", "count", "afterwards, keep only this many of the newest backups of these topics")
                 .flag("--full", "copy all records again, instead of only the new ones")
-                .flag(Location.ALLOW_UNENCRYPTED, "accept a backup without a key, and do not warn"), words);
+                .flag(Location.ALLOW_UNENCRYPTED, "store credentials and protected records without a key"), words);
         if (given == null) return Exit.OK;
         var options = new Backup.Options(Location.pattern(given, "--topics"), given.has("--full"),
                 given.has("--keep") ? given.integer("--keep", 1, 1) : 0, THREADS, false,

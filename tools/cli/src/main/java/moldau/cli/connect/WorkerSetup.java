@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import moldau.base.fault.Malformed;
+import moldau.base.os.DurableFile;
 import moldau.base.settings.PropertiesText;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
@@ -109,7 +110,7 @@ final class WorkerSetup {
 
     private static void createDirectory(Path directory) {
         try {
-            Files.createDirectories(directory);
+            DurableFile.PRIVATE.createDirectories(directory);
         } catch (IOException _) {
             throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "cannot create " + directory.toAbsolutePath())
                     .hint("elsewhere", "set offset.storage.file.filename in the worker's file");

@@ -4,10 +4,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import moldau.base.os.PrivateFiles;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.net.Wait;
@@ -71,6 +74,7 @@ public record LocalNode(int id, Path folder) {
         command.addAll(List.of("server", "start", "-c", properties().toString()));
         try {
             Files.deleteIfExists(data().resolve("moldau.node"));
+            PrivateFiles.open(log(), Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE)).close();
             var builder = new ProcessBuilder(command)
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)

@@ -162,7 +162,7 @@ public record NewNode(Path folder, int id, boolean votes, String host, int port,
         bootstrap.addAll(users);
         NodeStorage storage = storage(settings);
         try {
-            UnusedData.empty(DurableFile.ORDINARY.createDirectories(folder.resolve("data")));
+            UnusedData.empty(DurableFile.PRIVATE.createDirectories(folder.resolve("data")));
             storage.format(clusterId, quorum, bootstrap, false);
         } catch (IOException | DirectoryRefused | DiskFault e) {
             throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "node " + id + " was not formatted: "
@@ -179,7 +179,7 @@ public record NewNode(Path folder, int id, boolean votes, String host, int port,
         try {
             if (joinsQuorum) note(folder.resolve(JOINS_QUORUM), "");
             else Files.deleteIfExists(folder.resolve(JOINS_QUORUM));
-            DurableFile.ORDINARY.replace(properties(), lines);
+            DurableFile.PRIVATE.replace(properties(), lines);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", folder + ": " + e.getMessage());
         }

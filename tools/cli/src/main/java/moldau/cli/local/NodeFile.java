@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.base.fault.Malformed;
+import moldau.base.os.DurableFile;
 import moldau.base.settings.PropertiesText;
 import moldau.broker.config.Listener;
 
@@ -41,7 +42,7 @@ public record NodeFile(long pid, long startedMs, String birth, String version, S
         String text = "pid=" + pid + "\nstarted=" + startedMs + "\nbirth=" + birth + "\nversion=" + version
                 + "\nlisteners=" + listeners + "\n";
         try {
-            Files.writeString(Path.of(dir, NAME), text);
+            DurableFile.PRIVATE.replace(Path.of(dir, NAME), text);
         } catch (IOException e) {
             // The node runs without it; only `server stop` will not find it.
         }

@@ -1,5 +1,7 @@
 package moldau.cli.mirror;
 
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static moldau.cli.mirror.MirrorCommand.say;
 
 import java.io.IOException;
@@ -7,13 +9,14 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.base.os.DurableFile;
+import moldau.base.os.PrivateFiles;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
@@ -135,9 +138,9 @@ final class MirrorResume {
         String segment = String.format(Locale.ROOT, "%020d.log", from);
         Path file = directory.resolve(stopped.name()).resolve(segment);
         for (int i = 2; Files.exists(file); i++) file = directory.resolve(stopped.name() + '.' + i).resolve(segment);
-        DurableFile.ORDINARY.createDirectories(file.getParent());
+        DurableFile.PRIVATE.createDirectories(file.getParent());
         var cursor = records.between(new TopicPartition(stopped.topic(), stopped.partition()), from, stopped.end());
-        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        try (FileChannel out = PrivateFiles.open(file, Set.of(CREATE_NEW, WRITE))) {
             for (Batch batch = cursor.get(); batch != null; batch = cursor.get()) {
                 ByteBuffer bytes = batch.buffer().slice(batch.position(), batch.size());
                 while (bytes.hasRemaining()) out.write(bytes);

@@ -18,8 +18,10 @@ import moldau.base.Printable;
 import moldau.base.objectstore.FolderStore;
 import moldau.base.objectstore.ObjectStore;
 import moldau.base.objectstore.StoreFault;
+import moldau.base.os.DurableFile;
 import moldau.base.os.OsWorld;
 import moldau.base.os.Periodic;
+import moldau.base.os.PrivateFiles;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.logging.LogLevels;
 import moldau.cli.backup.Location;
@@ -105,7 +107,7 @@ final class PlaceOption implements AutoCloseable {
     private TableFolder catalogFolder(String at, boolean writes) {
         if (writes && isDirectory(at)) {
             try {
-                Files.createDirectories(directory(at));
+                DurableFile.PRIVATE.createDirectories(directory(at));
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot create the directory " + at, e);
             }
@@ -126,7 +128,7 @@ final class PlaceOption implements AutoCloseable {
         if (!isDirectory(at)) throw new IllegalArgumentException("'" + at + "' is neither a directory nor in S3");
         try {
             // The parent may be a mount, and files must not land on the disk below it.
-            if (creates && !Files.isDirectory(directory(at))) Files.createDirectory(directory(at));
+            if (creates && !Files.isDirectory(directory(at))) PrivateFiles.createDirectory(directory(at));
         } catch (FileAlreadyExistsException _) {
             // Another writer was first, or it is a file, which is refused below.
         } catch (IOException _) {

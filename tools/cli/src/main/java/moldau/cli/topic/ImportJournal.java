@@ -79,7 +79,7 @@ record ImportJournal(Path file) {
                 .map(each -> PlainJson.object("partition", each.getKey(), "offset", "" + each.getValue())).toList();
         ByteBuffer hashes = ByteBuffer.allocate(checkpoint.next.length * Long.BYTES);
         hashes.asLongBuffer().put(checkpoint.next);
-        DurableFile.ORDINARY.createDirectories(file.getParent());
+        DurableFile.PRIVATE.createDirectories(file.getParent());
         DurableFile.SECRET.replace(file, PlainJson.write(PlainJson.object("records", "" + checkpoint.records,
                 "digest", "" + checkpoint.digest, "offsets", offsets,
                 "next", Base64.getEncoder().encodeToString(hashes.array()))));

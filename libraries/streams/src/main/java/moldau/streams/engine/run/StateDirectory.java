@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.base.os.DurableFile;
 import moldau.base.os.FileTree;
+import moldau.base.os.PrivateFiles;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.store.Trees;
@@ -69,23 +70,21 @@ final class StateDirectory implements AutoCloseable {
 
     private void make() {
         try {
-            Files.createDirectories(path);
+            (groupMayWrite ? DurableFile.ORDINARY : DurableFile.PRIVATE).createDirectories(path);
         } catch (IOException failure) {
             throw new ProcessorStateException("The state directory " + path + " cannot be created: " + failure
                     + ". Set state.dir to a directory that this user can write to.", failure);
         }
-        restrictAccess();
+        if (groupMayWrite) shareWithGroup();
+        if (PrivateFiles.isOpen(path)) LOG.warn("{} cannot be made private, so other users can read the state.", path);
     }
 
     /// Only the owner may change permissions, and some file systems have none. Neither makes the directory unusable.
-    private void restrictAccess() {
-        if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) return;
-        String permissions = groupMayWrite ? "rwxrwx---" : "rwxr-x---";
+    private void shareWithGroup() {
         try {
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
-        } catch (IOException failure) {
-            LOG.warn("The permissions of {} could not be set to {}, so other users may be able to read the state: {}",
-                    path, permissions, failure.toString());
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxrwx---"));
+        } catch (IOException | UnsupportedOperationException failure) {
+            LOG.warn("The group could not be allowed to write to {}: {}", path, failure.toString());
         }
     }
 

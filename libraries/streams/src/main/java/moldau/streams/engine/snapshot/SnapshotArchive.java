@@ -7,12 +7,11 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.base.os.DurableFile;
 import moldau.base.os.FileTree;
+import moldau.base.os.PrivateFiles;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,14 +47,13 @@ public final class SnapshotArchive {
     private static final Pattern LIST_NAME = Pattern.compile("\\d{1,18}" + Pattern.quote(LIST));
     /// Two snapshots are kept, because another instance may still be reading the previous one.
     private static final int KEPT = 2;
-    private static final Set<PosixFilePermission> OF_OTHERS = PosixFilePermissions.fromString("------rwx");
+    private static final Set<OpenOption> NEW_FILE = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
     private final Path path;
     private final ByteAllowance allowance;
     /// Caches the file hashes of each task's last snapshot, so that large files are not read again. Only the archiver
     /// thread uses it.
     private final Map<TaskId, Map<Version, String>> hashes = new HashMap<>();
-    private boolean hasWarnedOfPermissions;
 
     /// Is called after each copied chunk, and can abort the copy by throwing.
     public interface Progress {
@@ -128,15 +127,16 @@ public final class SnapshotArchive {
         try {
             SnapshotOffer offer = folder.snapshot(task, stores, made);
             if (offer.stores().isEmpty()) return false;
-            hideFromOthers(Files.createDirectories(path));
-            Path home = hideFromOthers(Files.createDirectories(path.resolve(task.toString())));
+            Path home = DurableFile.PRIVATE.createDirectories(
+                    DurableFile.PRIVATE.createDirectories(path).resolve(task.toString()));
             List<String> files = addFiles(task, offer, made, home, stores, written);
             byte[] list = new ArchivedSnapshot(wallMs, offer, files).write();
             long number = lists(task).stream().mapToLong(SnapshotArchive::number).max().orElse(0) + 1;
             // Sync the directory first, so that a manifest cannot survive a power failure without its files.
             DurableFile.flushNames(home);
-            hideFromOthers(Files.write(home.resolve(number + LIST), list, StandardOpenOption.CREATE_NEW,
-                    StandardOpenOption.SYNC));
+            Path manifest = home.resolve(number + LIST);
+            PrivateFiles.open(manifest, NEW_FILE).close();
+            Files.write(manifest, list, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         } catch (IOException | RuntimeException failure) {
             // Delete this attempt's files. Only a successful snapshot prunes, so they would keep a full disk full.
             // After a shutdown they stay, because the task's next owner reuses them.
@@ -147,22 +147,6 @@ public final class SnapshotArchive {
         }
         prune(task);
         return true;
-    }
-
-    /// Takes all permissions from users outside the file's group. What the group may do stays as the umask has it, for
-    /// instances that run as different users.
-    private Path hideFromOthers(Path file) {
-        try {
-            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-            if (permissions.removeAll(OF_OTHERS)) Files.setPosixFilePermissions(file, permissions);
-        } catch (IOException | UnsupportedOperationException failure) {
-            if (!hasWarnedOfPermissions) {
-                LOG.warn("The permissions of {} cannot be set, so check who can read the snapshots there: {}", file,
-                        failure.toString());
-            }
-            hasWarnedOfPermissions = true;
-        }
-        return file;
     }
 
     /// @param written gets each file that the archive did not have, before the file is written
@@ -186,7 +170,6 @@ public final class SnapshotArchive {
                 written.add(home.resolve(hash));
                 addFile(file, home.resolve(hash));
             }
-            hideFromOthers(home.resolve(hash));
             now.put(version, hash);
             all.add(hash);
         }
@@ -196,6 +179,7 @@ public final class SnapshotArchive {
 
     private void addFile(Path file, Path to) throws IOException {
         Files.deleteIfExists(to);
+        PrivateFiles.open(to, NEW_FILE).close();
         try (FileOutputStream out = new FileOutputStream(to.toFile())) {
             copy(file, out, this::pace);
             out.getFD().sync();
