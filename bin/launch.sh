@@ -190,7 +190,7 @@ become_java() {
 # A log has the names of topics, users and hosts. If the operator has given its file to a group, that stays.
 prepare_log() { # FILE
   mkdir -p "${1%/*}"
-  (umask 077 && : >> "$1")
+  [ -e "$1" ] || (umask 077 && : >> "$1")
   [ ! -f "$1" ] || [ -L "$1" ] || chmod o= "$1" 2> /dev/null || true
 }
 
