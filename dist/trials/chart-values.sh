@@ -3,6 +3,7 @@
 chart_values() {
   CHART=$(echo "$PACKAGES"/moldau-*-chart.tgz)
   refuse_values
+  render_security
   render_console
   render_spread
   render_for_openshift
@@ -23,9 +24,7 @@ replicationFactor=4                   no topic could be created
 minInSyncReplicas=3                   every restart would reject writes
 resources.limits.memory=512m          needs at least 256Mi
 resources.limits.memory=0.2Gi         needs at least 256Mi
-users.secretName=users                needs tls.secretName
-external.domain=kafka.test            needs users.secretName
-console.enabled=true                  needs users.secretName
+securityProtocol=SASL_PLAINTEXT       must be one of
 console.ingress.host=kafka.test       needs console.enabled
 signOn.clientId=console               needs signOn.issuer
 signOn.issuer=https://id.test         needs signOn.audience
@@ -33,26 +32,68 @@ config.log.dirs=/tmp                  outside the pod's volume
 extraEnv[0].name=KAFKA_BROKER_RACK    set racks.nodeLabel
 serviceMonitor.enabled=true           needs the Prometheus Operator
 END
+  for values in users.secretName=users external.domain=kafka.test console.enabled=true signOn.issuer=https://id.test \
+    schemaRegistry.enabled=true; do
+    refused "needs securityProtocol SASL_SSL" helm template moldau "$CHART" --set "securityProtocol=SSL,$values"
+  done
+  refused "has no use" helm template moldau "$CHART" --set securityProtocol=PLAINTEXT,tls.secretName=tls
   refused "must begin with a letter" helm template 1st "$CHART"
   helm template moldau "$CHART" --namespace 123 --values - <<< 'config: {moldau.balance: off}' > "$WORK/rendered"
-  grep -q 'moldau.balance=off' "$WORK/rendered" || fail "the word off has not reached the settings"
+  config_secret | grep -x moldau.balance=off > /dev/null || fail "the word off has not reached the settings"
   ! grep -q 'namespace: 123' "$WORK/rendered" || fail "a namespace is written as a number"
   step "values that cannot work are refused with their cause"
 }
 
+config_secret() { sed -n 's/^  server.properties: \([^|]\)/\1/p' "$WORK/rendered" | base64 -d; }
+
+render() { helm template moldau "$CHART" --api-versions monitoring.coreos.com/v1 "$@" > "$WORK/rendered"; }
+
+has_rendered() { # TEXT...
+  local each
+  for each in "$@"; do grep -qF -- "$each" "$WORK/rendered" || fail "the chart's output lacks $each"; done
+}
+
+has_not_rendered() { # TEXT...
+  local each
+  for each in "$@"; do ! grep -qF -- "$each" "$WORK/rendered" || fail "the chart's output has $each"; done
+}
+
+render_security() {
+  render
+  has_rendered CLIENT:SASL_SSL INTERNAL:SSL StandardAuthorizer 'kind: NetworkPolicy' --host= --admin= --keep-protocol
+  helm template moldau "$CHART" | cmp - "$WORK/rendered" || fail "two renderings differ, so Argo CD would never rest"
+  render --set tls.secretName=tls
+  has_rendered CLIENT:SASL_SSL --admin= --keep-protocol
+  has_not_rendered --host= '"moldau-certificate"'
+  render --set users.secretName=users
+  has_rendered CLIENT:SASL_SSL --host=
+  has_not_rendered --admin= --keep-protocol
+  render --set securityProtocol=PLAINTEXT
+  has_rendered CLIENT:PLAINTEXT
+  has_not_rendered 'kind: NetworkPolicy' 'kind: Role' StandardAuthorizer
+  render --set generateSecrets=false,networkPolicy.enabled=false
+  has_not_rendered 'kind: NetworkPolicy' 'kind: Role'
+  # `--reuse-values` leaves out the values that the installed chart did not have.
+  render --set securityProtocol=null,generateSecrets=null,networkPolicy=null,whenUnevenlySpread=null
+  has_rendered CLIENT:SASL_SSL 'kind: NetworkPolicy' 'kind: Role' 'whenUnsatisfiable: DoNotSchedule'
+  printed yaml "$GUIDE" 'Limit who can connect' | render --values - --show-only templates/networkpolicy.yaml
+  has_rendered '"kubernetes.io/metadata.name":"shop"' '"kubernetes.io/metadata.name":"monitoring"'
+  render --set config.moldau.warnings.url=https://chat.test/sesame
+  has_not_rendered sesame
+  config_secret | grep sesame > /dev/null || fail "the Secret lacks a setting of config"
+  step "a release is secure unless a value says otherwise, and its settings are in a Secret"
+}
+
 render_console() {
-  local line
-  helm template moldau "$CHART" --values - > "$WORK/rendered" <<'END'
+  render --values - <<'END'
 tls: {secretName: tls}
 users: {secretName: users}
 console: {enabled: true, trustedProxies: [10.1.0.0/16], ingress: {host: kafka.test, className: nginx}}
 signOn: {issuer: "https://id.test", audience: kafka, clientId: console, secretName: client, caSecretName: company}
 audit: {enabled: true}
 END
-  for line in 'kind: Ingress' 'targetPort: console' SCRAM-SHA-512,OAUTHBEARER moldau.http.trusted.proxies=10.1.0.0/16 \
-    moldau.oidc.console.url=https://kafka.test moldau.audit.file.bytes=104857600 'key: client-secret'; do
-    grep -qF -- "$line" "$WORK/rendered" || fail "the chart's output lacks $line"
-  done
+  has_rendered 'kind: Ingress' 'targetPort: console' SCRAM-SHA-512,OAUTHBEARER moldau.http.trusted.proxies=10.1.0.0/16 \
+    moldau.oidc.console.url=https://kafka.test moldau.audit.file.bytes=104857600 'key: client-secret'
   step "the values of the console, sign-on and the audit log reach their resources"
 }
 
@@ -122,5 +163,10 @@ END
     grep -qF -- "$line" "$WORK/rendered" || fail "the writer's resources lack $line"
   done
   ! grep -F '"node"' "$WORK/rendered" || fail "a writer has the label of a node"
+  has_not_rendered tls.key moldau-admin
+  render "${lake[@]}" --set 'tables.lake.extraArgs={--group,lag}' --show-only templates/hooks.yaml
+  [ "$(sed -n 's/.*WRITER_RIGHTS, value: \(.*\)}$/\1/p' "$WORK/rendered" \
+    | jq -c 'fromjson | [.acls[] | [.allow, .topic // .group] | flatten | join(" ")]')" \
+    = '["read describe-configs orders","read _schemas","read lag"]' ] || fail "the writer has other rights than it needs"
   step "the values of a writer of tables reach its resources"
 }

@@ -3,14 +3,19 @@
 
 chart() {
   start_cluster 1
-  secure_release
+  demand_much
+  start_secrets_job
   refused "have 3 different values" release --set racks.minimum=4
-  refused "lacks the key tls.crt" release --set tls.secretName=users
+  eventually "the Job has ended" has_ended moldau-secrets
+  # The clients keep these credentials, so no later run of the Job may replace them.
+  log_in_as_generated_admin
+  refused "lacks the key tls.crt" release --set tls.secretName=moldau-admin
   quietly release --no-hooks --set image.repository=mistyped --set image.pullPolicy=Never
   repair_by_an_upgrade ErrImageNeverPull
   [ "$(admin broker ls | awk 'NR > 1 { print $3 }' | sort | xargs)" = "zone-1 zone-2 zone-3" ] \
     || fail "the brokers are not in three racks"
   start_load
+  serves_metrics_only_to_prometheus
   roll_with_stale_names 30 follow_guide 'Upgrade and restart'
   step "the guide's rolling update has waited until brokers and clients could find each new pod"
   end_load
@@ -18,22 +23,30 @@ chart() {
   keep_a_table
 }
 
+serves_metrics_only_to_prometheus() {
+  probe moldau-0 metrics > "$WORK/metrics"
+  ! grep kafka_server "$WORK/metrics" || fail "the metrics need no token"
+  header_for moldau > "$WORK/metrics-header"
+  probe moldau-0 metrics | grep kafka_server > /dev/null || fail "the ServiceMonitor's token gets no metrics"
+}
+
 addresses_of() { k get endpointslices -l "kubernetes.io/service-name=$1" -o 'jsonpath={..addresses[0]}'; } # SERVICE
 
 table_has_every_record() {
-  curl -sf --max-time 20 "http://$(addresses_of moldau-tables):9404/metrics" \
+  curl -sf --max-time 20 --header "$(header_for moldau-tables)" "http://$(addresses_of moldau-tables):9404/metrics" \
     | awk -v rows="$(< "$WORK/written")" '/^moldau_table_rows.*"orders"/ && $NF == rows { found = 1 } END { exit !found }'
 }
 
 writer_says() { k logs deployment/moldau-table-lake | grep -F "$1"; }
 
-# One topic comes after Helm's wait, as do those of the value `apply`. The quota has no room for a Job beside the writer.
+# One topic comes after Helm's wait, as do those of the value `apply`.
 keep_a_table() {
   local old service
   old=$(uid_of moldau-2)
   k create -f - > /dev/null <<< '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "lake"},
     "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}'
-  quietly helm upgrade moldau "$CHART" --namespace kafka --reuse-values --no-hooks --wait --values - <<'END'
+  k patch quota team --patch '{"spec": {"hard": {"limits.cpu": 8, "limits.memory": "8Gi"}}}' > /dev/null
+  quietly helm upgrade moldau "$CHART" --namespace kafka --reuse-values --wait --timeout 10m --values - <<'END'
 tables:
   lake:
     topics: [orders, late]
@@ -48,6 +61,8 @@ END
   quietly k exec deployment/moldau-table-lake -- moldau table status orders --to /lake --command-config /tmp/admin.properties
   quietly k exec deployment/moldau-table-lake -- \
     bash -c "$(k get deployment moldau-table-lake -o 'jsonpath={..livenessProbe.exec.command[2]}')"
+  refused AUTHORIZATION_FAILED k exec deployment/moldau-table-lake -- \
+    moldau topic delete orders --yes --command-config /tmp/admin.properties
   for service in moldau moldau-pods; do
     [ "$(addresses_of $service | wc -w)" = 3 ] || fail "the Service $service takes the writer for a node"
   done
@@ -58,12 +73,15 @@ END
 
 chart_restarts() {
   start_cluster 1
-  secure_release
+  demand_much
+  bring_own_credentials
   # The first pods get no preStop hook, so that only the probes pace their replacement.
   quietly release --set stopWaitSeconds=0 --wait
   refused 'controllers cannot change from "3" to "1"' release --set controllers=1
   refused "enlarge each PersistentVolumeClaim" release --set persistence.size=40Gi
+  refused 'tls cannot change from "on" to "generated"' release --set tls.secretName=
   start_load
+  serves_metrics_only_to_prometheus
   roll_with_stale_names 0 quietly release --wait
   step "the probes alone have paced a rolling update"
   stop_two_pods_while_a_third_is_down
@@ -75,6 +93,7 @@ chart_restarts() {
 
 chart_changes() {
   start_cluster 1
+  add_values '{securityProtocol: "PLAINTEXT"}'
   quietly release --wait
   starve_all_pods
   repair_by_an_upgrade CrashLoopBackOff
@@ -87,11 +106,38 @@ chart_changes() {
 }
 
 chart_upgrade() {
-  local old
   start_cluster 30
+  install_the_latest_release
+  upgrade_under_load
+  start_secrets_job
+  eventually "the Job has ended" has_ended moldau-secrets
+  k logs job/moldau-secrets | grep securityProtocol=PLAINTEXT > /dev/null || fail "Argo CD could turn TLS on"
+  refused 'tls cannot change from "off"' release --set securityProtocol=SASL_SSL
+  step "the cluster has kept plain text, and no upgrade can change that"
+  secure_the_kept_volumes
+}
+
+chart_upgrade_with_users() {
+  start_cluster 30
+  bring_own_credentials
+  add_values '{serviceMonitor: {enabled: true}}'
+  install_the_latest_release
+  upgrade_under_load
+  serves_metrics_only_to_prometheus
+  quietly helm rollback moldau --namespace kafka --timeout 10m
+  rolled_out
+  has_every_record_once
+  step "after a rollback, the latest release has all records"
+}
+
+install_the_latest_release() {
   # Between two releases, both images have the same version.
   load_image "$EARLIER_PACKAGES"/*-image-"$ARCH".tar "$IMAGE_REPOSITORY:earlier"
   CHART=$(echo "$EARLIER_PACKAGES"/moldau-*-chart.tgz) quietly release --set image.tag=earlier --wait
+}
+
+upgrade_under_load() {
+  local old
   old=$(uid_of moldau-0)
   start_load
   quietly helm upgrade moldau "$CHART" --namespace kafka --reuse-values --set image.tag= --timeout 10m
@@ -102,10 +148,26 @@ chart_upgrade() {
   end_load
 }
 
+refuses_its_volume() { k logs "$1" -c prepare | grep 'has served clients without a login'; } # POD
+
+secure_the_kept_volumes() {
+  uninstall
+  start_secrets_job
+  # The Job after the installation would wait for the pods.
+  quietly release --no-hooks
+  eventually "a pod refuses its volume" refuses_its_volume moldau-0
+  follow_guide 'Secure a cluster that has plain text'
+  log_in_as_generated_admin
+  has_every_record_once
+  step "the kept volumes have refused the default protocol, and the guide's commands have secured them"
+}
+
 chart_restore() {
   local commands
   start_cluster 1
-  install_by_the_guide
+  # A copy with a CA of its own could not ask the original who it is.
+  add_values '{securityProtocol: "PLAINTEXT"}'
+  quietly release --wait
   start_load
   eventually "there are records" has_records 1000
   take_snapshots
@@ -120,16 +182,6 @@ chart_restore() {
   quietly bash -ec "$(grep '^helm install' <<< "$commands")"
   serves_the_snapshots
   step "the snapshots were restored in place"
-}
-
-# The last command stays in the foreground.
-install_by_the_guide() {
-  local commands
-  commands=$(printed sh "$GUIDE" 'Install a cluster')
-  quietly bash -ec "$(sed '$d' <<< "$commands")"
-  in_background port-forward bash -c "$(tail -n 1 <<< "$commands")"
-  eventually "the console is served" curl -sfo /dev/null http://localhost:9080/
-  step "the guide's commands install a cluster, and open its console"
 }
 
 # A snapshot shows a volume at one moment, so its pod is frozen during the copy. The moments differ between the pods.
@@ -284,9 +336,13 @@ renew_the_certificate() {
 }
 
 # The pods would wait for 900 seconds, which is longer than this does.
-reinstall() {
+uninstall() {
   quietly helm uninstall moldau --namespace kafka
   eventually "the pods are gone" has_pods 0
+}
+
+reinstall() {
+  uninstall
   quietly release --wait
   has_every_record_once
   step "after an uninstallation, a new installation has all records"

@@ -18,6 +18,7 @@ image() {
   # The node would take a mounted volume for its own.
   umount "$ROOT/var/lib/kafka/data"
   as_compose
+  as_arbitrary_users
 
   new_container second
   mount --bind "$volume" "$ROOT/var/lib/kafka/data"
@@ -75,6 +76,32 @@ round_trip() { # options of the client...
   moldau topic create trip "$@" > /dev/null
   echo there | moldau produce trip "$@" > /dev/null 2>&1
   [ "$(moldau consume trip -g back --from-beginning --exit -f '%v' "$@")" = there ] || fail "a record did not come back"
+}
+
+# Reads an MBean at KAFKA_JMX_PORT.
+read_by_jmx() { # [USER PASSWORD]
+  cp "$HERE/JmxReader.java" "$ROOT/tmp"
+  inside java -XX:TieredStopAtLevel=1 /tmp/JmxReader.java box:9101 "$@"
+}
+
+# OpenShift starts a container with some user id and the group 0, and the next one may have another id.
+as_arbitrary_users() {
+  local USER_IDS=54321:0 data=/var/lib/kafka/data
+  local acls=(KAFKA_AUTHORIZER_CLASS_NAME=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+    KAFKA_SUPER_USERS=User:ANONYMOUS KAFKA_JMX_PORT=9101)
+  new_container arbitrary
+  start "${acls[@]}" "${command[@]}"
+  round_trip
+  stop
+  USER_IDS=54322:0
+  start "${acls[@]}" "${command[@]}"
+  [ "$(moldau consume trip --from-beginning --exit -f '%v')" = there ] || fail "another user id does not get the record"
+  refused SecurityException read_by_jmx
+  quietly read_by_jmx monitor "$(inside cat $data/jmx.password)"
+  stop
+  USER_IDS=54323:54323
+  refused "Permission denied" inside cat $data/trip-0/00000000000000000000.log
+  echo "user ids of the group 0 share the private data, and with ACLs JMX asks for a login"
 }
 
 # A controller and a broker apart, which nobody has formatted; the broker with TLS by files of secrets, and JMX.

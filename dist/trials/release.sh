@@ -12,14 +12,16 @@ start_cluster() { # SECONDS_FOR_WHICH_NAMES_ARE_CACHED
   CHART=$(echo "$PACKAGES"/moldau-*-chart.tgz)
   trap explain_failure EXIT
   start_kubernetes "$1"
-  cd "$WORK" || exit 1
+  mkdir "$WORK/user"
+  cd "$WORK/user" || exit 1
   ln -s "$CLONE/target" target
   load_image "$PACKAGES"/*-image-"$ARCH".tar \
     "$IMAGE_REPOSITORY:$(helm show chart "$CHART" | sed -n 's/^appVersion: //p')"
   kubectl create namespace kafka > /dev/null
   kubectl label namespace kafka pod-security.kubernetes.io/enforce=restricted > /dev/null
   echo '{}' > "$WORK/values.json"
-  echo 'log_level=0' > "$WORK/client.properties"
+  echo 'log_level=0' > "$WORK/kcat.properties"
+  touch "$WORK/metrics-header"
   # A busy machine must not make a pod give up its wait, and has no time for the optimizing compiler.
   add_values "{image: {repository: \"$IMAGE_REPOSITORY\"}, probes: {periodSeconds: 1}, stopWaitSeconds: 900,"'
     config: {"offsets.topic.num.partitions": 3, "moldau.balance.delay.ms": 5000},
@@ -59,7 +61,19 @@ field_of() { k get pod "$1" -o "jsonpath={$2}"; } # POD JSON_PATH
 
 uid_of() { field_of "$1" .metadata.uid; }
 
-probe() { curl -s --max-time 20 "http://$(field_of "$1" .status.podIP):9404/$2"; } # POD PATH
+secret() { k get secret "$1" -o json | jq -j --arg key "$2" '.data[$key] | @base64d'; } # NAME KEY
+
+probe() { # POD PATH
+  curl -s --max-time 20 --header "@$WORK/metrics-header" "http://$(field_of "$1" .status.podIP):9404/$2"
+}
+
+# Prints the header that Prometheus sends for a ServiceMonitor.
+header_for() { # SERVICE_MONITOR
+  local name key
+  read -r name key < <(k get servicemonitor "$1" -o json \
+    | jq -r '.spec.endpoints[0].authorization.credentials | .name + " " + .key')
+  echo "Authorization: Bearer $(secret "$name" "$key")"
+}
 
 is_new() { # POD ITS_EARLIER_UID
   local uid
@@ -83,24 +97,45 @@ publish_certificate() {
     --from-file "$WORK/ca.crt" --dry-run=client -o json | k apply -f - > /dev/null
 }
 
-# Adds racks, TLS and users to the values, and a quota to the namespace that demands all requests and limits.
-secure_release() {
+log_in() { # FILE_OF_THE_CA USER PASSWORD
+  printf '%s\n' log_level=0 security.protocol=SASL_SSL "ssl.ca.location=$1" sasl.mechanism=SCRAM-SHA-512 \
+    "sasl.username=$2" "sasl.password=$3" > "$WORK/kcat.properties"
+}
+
+log_in_as_generated_admin() {
+  secret moldau-certificate ca.crt > "$WORK/generated-ca.crt"
+  log_in "$WORK/generated-ca.crt" admin "$(secret moldau-admin password)"
+}
+
+# Adds a certificate and users to the values, which the chart then does not generate.
+bring_own_credentials() {
   publish_certificate
   k create secret generic users --from-literal 'admin=a "secret" $' --from-literal bob=builder > /dev/null
+  log_in "$WORK/ca.crt" admin 'a "secret" $'
+  add_values '{tls: {secretName: "tls"}, users: {secretName: "users"}}'
+}
+
+# Runs only the Job that generates the Secrets, and renders it without an API server, as Argo CD does.
+start_secrets_job() {
+  helm template moldau "$CHART" --namespace $NAMESPACE --values "$WORK/values.json" --show-only templates/secrets.yaml \
+    --api-versions monitoring.coreos.com/v1 | k replace --force -f - > /dev/null
+}
+
+has_ended() { k get job "$1" -o 'jsonpath={.status.conditions[*].type}' | grep -E 'Complete|Failed'; } # JOB
+
+# Adds racks and all listeners to the values, and a quota to the namespace that demands all requests and limits.
+demand_much() {
   k create quota team --hard requests.cpu=2,requests.memory=7Gi,limits.cpu=7,limits.memory=7Gi > /dev/null
-  printf '%s\n' security.protocol=SASL_SSL "ssl.ca.location=$WORK/ca.crt" sasl.mechanism=SCRAM-SHA-512 \
-    sasl.username=admin 'sasl.password=a "secret" $' >> "$WORK/client.properties"
   # These trials judge every ISR in the metadata log, so only restarts may shrink one. With fast failover, a busy
   # machine could take a replica out just after its pod was found ready.
-  add_values '{racks: {nodeLabel: "topology.kubernetes.io/zone"}, tls: {secretName: "tls"},
-    users: {secretName: "users"}, external: {domain: "kafka.test"}, schemaRegistry: {enabled: true},
-    serviceMonitor: {enabled: true}, resources: {limits: {cpu: 2}},
+  add_values '{racks: {nodeLabel: "topology.kubernetes.io/zone"}, external: {domain: "kafka.test"},
+    schemaRegistry: {enabled: true}, serviceMonitor: {enabled: true}, resources: {limits: {cpu: 2}},
     config: {"log.retention.ms": 864000000, "moldau.fast.failover": false}}'
 }
 
 # librdkafka connects through the Service, as an application does.
 client() {
-  kcat -q -E -m 60 -F "$WORK/client.properties" -b "moldau.$NAMESPACE.svc.cluster.local:9092" -t orders "$@"
+  kcat -q -E -m 60 -F "$WORK/kcat.properties" -b "moldau.$NAMESPACE.svc.cluster.local:9092" -t orders "$@"
 }
 
 # Numbered records of 200 bytes, about 500 a second, for at most an hour.

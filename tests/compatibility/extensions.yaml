@@ -821,7 +821,7 @@ sections:
   - title: Files of the image
     scanned: false
     text: |
-      The image's start script writes these into a container's volumes.
+      The start scripts of the image and of the Helm chart write these into a container's volumes.
     entries:
       - names: [node-data]
         since: 1.0.0
@@ -831,6 +831,10 @@ sections:
         since: 1.0.0
         purpose: The former `meta.properties` of the anonymous volume, whose data was copied to `node-data`.
         apache: It ignores it.
+      - names: [needs-login]
+        since: 2.0.0
+        purpose: An empty file beside a pod's log directory, which says that the cluster's clients [log in](containers.md#protocols-and-ports).
+        apache: It does not look there.
 
   - title: Iceberg tables
     text: |

@@ -19,7 +19,7 @@ minInSyncReplicas:
 clusterId: ""
 clusterDomain: cluster.local
 
-# Further settings of all nodes, as in server.properties, such as `log.retention.hours: 72`.
+# Further settings of all nodes, as in server.properties, such as `log.retention.hours: 72`. A Secret holds them.
 config: {}
 
 racks:
@@ -29,16 +29,32 @@ racks:
   # The installation is refused if the nodes have fewer different values of that label.
   minimum: 3
 
+# How clients connect: SASL_SSL with passwords and ACLs, or SSL or PLAINTEXT, which let every pod read and delete all
+# data. By default, a new installation has SASL_SSL, and an existing one keeps its protocol. An upgrade cannot turn TLS
+# on or off.
+securityProtocol: ""
+# A Job generates the certificate, the admin's password and the other credentials that no value names. It needs a Role.
+generateSecrets: true
+
 tls:
-  # A Secret with tls.crt, tls.key (PKCS#8) and ca.crt. It encrypts all listeners, and nodes authenticate each other
-  # with it. TLS cannot be turned on or off later.
+  # A Secret with tls.crt, tls.key (PKCS#8) and ca.crt, in place of the generated one. It encrypts all listeners, and
+  # nodes authenticate each other with it.
   secretName: ""
 
 users:
-  # A Secret with one key for each user, whose value is the password. It turns on SCRAM-SHA-512 and ACLs.
+  # A Secret with one key for each user, whose value is the password, in place of the generated user admin.
   secretName: ""
   # These users need no ACLs.
   superUsers: [admin]
+
+networkPolicy:
+  # true, false, or auto for a cluster that has SASL_SSL or names its clients below.
+  enabled: auto
+  # Who may reach the port of clients and the schema registry, as in the list `from` of a NetworkPolicy. The default is
+  # everybody.
+  clients: []
+  # Who may reach the metrics. The default is the pods of all namespaces with app.kubernetes.io/name=prometheus.
+  monitoring: []
 
 apply:
   # A ConfigMap with a file for `moldau apply`, and with the schemas that it names. The file is applied after each
@@ -52,16 +68,16 @@ apply:
   allowDataLoss: false
 
 external:
-  # Gives each broker a LoadBalancer Service, which it advertises as POD.DOMAIN:9094. Needs users.
+  # Gives each broker a LoadBalancer Service, which it advertises as POD.DOMAIN:9094. Needs SASL_SSL.
   domain: ""
   annotations: {}
 
 schemaRegistry:
-  # Serves the schema registry on port 8081. With TLS, it needs users.
+  # Serves the schema registry on port 8081. It does not work with the protocol SSL.
   enabled: false
 
 console:
-  # Serves the web console by HTTPS on port 9080 of the Service. Needs users.
+  # Serves the web console by HTTPS on port 9080 of the Service. Needs SASL_SSL.
   enabled: false
   # The addresses or networks of the Ingress controller's pods. The audit log and ACLs then see the callers behind them.
   trustedProxies: []
@@ -74,7 +90,7 @@ console:
     annotations: {}
 
 signOn:
-  # The URL of an OpenID Connect provider, whose tokens clients can then use. Needs users.
+  # The URL of an OpenID Connect provider, whose tokens clients can then use. Needs SASL_SSL.
   issuer: ""
   extraIssuers: []
   # Tokens must name this audience.

@@ -12,6 +12,12 @@ get() { timeout "$1" wget -q -Y off -O - "http://$2" 2>&1; } # SECONDS URL
 
 ask() { get 10 "$POD_NAME.$POD_DOMAIN:9404/$1"; }
 
+# wget would take the token only as an argument, which every account of the machine can see.
+metrics() {
+  printf 'GET /metrics HTTP/1.0\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n' "$POD_NAME.$POD_DOMAIN" \
+    "$(head -n 1 /etc/moldau/metrics/token 2> /dev/null)" | timeout 10 nc "$POD_NAME.$POD_DOMAIN" 9404
+}
+
 # Prints what the other pods answer. One that cannot be reached must not hold up the stop, so it is left out.
 ask_others() { # PORT/PATH
   local address
@@ -30,7 +36,7 @@ is_uninstalled() { getent hosts "kubernetes.default.${POD_DOMAIN#*.*.}" && ! get
 # A broker that cannot start for lack of a quorum serves nobody, and its wait would only delay the cluster's repair.
 is_stranded() {
   local signs='^kafka_server_(kafkaserver_brokerstate 1|raftmetrics_current_leader -1)(\.0)?$'
-  [ "$(ask metrics | grep -Ec "$signs")" = 2 ]
+  [ "$(metrics | grep -Ec "$signs")" = 2 ]
 }
 
 is_needed() { [[ $(ask may-stop) == *' 503 '* ]]; }

@@ -1,7 +1,7 @@
 # The Helm hooks. Before a change, `hook before` moves the replicas off the brokers whose pods are about to go. After
-# it, `hook after` unregisters those brokers, and gives the users of the Secret their passwords. Both call off the
-# removal of brokers that are to have a pod after all, as when a scale-down is rolled back. Further arguments are
-# for `moldau apply`, which runs last, so that a wrong file holds up nothing else.
+# it, `hook after` unregisters those brokers, and gives users their passwords and writers of tables their rights. Both
+# call off the removal of brokers that are to have a pod after all, as when a scale-down is rolled back. Further
+# arguments are for `moldau apply`, which runs last, so that a wrong file holds up nothing else.
 set -euo pipefail
 shopt -s nullglob
 printf '%s\n' "$ADMIN_PROPERTIES" > /tmp/admin.properties
@@ -41,11 +41,18 @@ removed_brokers() {
     | sed -n 's/^ *moldau.balance.removed.brokers=\([0-9,]*\).*/\1/p' | tr , ' '
 }
 
+has_users() { [ -n "${WRITER_RIGHTS:-}" ]; }
+
+set_writers() {
+  printf '%s\n' "$WRITER_RIGHTS" > /tmp/writers.json
+  moldau apply /tmp/writers.json --prune --allow-data-loss "${admin[@]}"
+}
+
 set_users() {
-  local file files=(/etc/moldau/users/*)
-  [ ${#files[@]} -gt 0 ] || return 0
+  local file
   until is_any_ready; do sleep 1; done
-  for file in "${files[@]}"; do moldau user add "${admin[@]}" --password-file "$file" -- "${file##*/}"; done
+  for file in /etc/moldau/users/*; do moldau user add "${admin[@]}" --password-file "$file" -- "${file##*/}"; done
+  set_writers
 }
 
 # New topics are spread only over the brokers that have registered, so this waits for all.
@@ -54,9 +61,11 @@ apply_file() {
   echo "waiting for $REPLICAS brokers before applying ${apply[0]}"
   until is_any_ready && (($(registered_brokers | wc -l) >= REPLICAS)); do sleep 1; done
   moldau apply "${apply[@]}" "${admin[@]}"
+  # The file may own the writers' topics, and so have pruned their ACLs.
+  if has_users && [[ " ${apply[*]} " == *' --prune '* ]]; then set_writers; fi
 }
 
-[ "$1" = before ] || set_users
+! has_users || set_users
 
 # A cluster that is down must still take the upgrade that repairs it, but not one that removes its pods.
 if ! is_any_ready || ! surplus=$(surplus_brokers); then

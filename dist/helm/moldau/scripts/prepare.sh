@@ -7,6 +7,16 @@ host=$POD_NAME.$POD_DOMAIN
 address=$POD_IP
 [[ $address != *:* ]] || address=[$address]
 
+# Neither Helm nor Argo CD knows what kept volumes have served, so a volume remembers that its clients log in.
+logins=/var/lib/kafka/data/needs-login
+if [[ -n $IS_SECURE_BY_DEFAULT && -e ${logins%/*}/logs/meta.properties && ! -e $logins ]]; then
+  echo "moldau: this volume has served clients without a login, whom the default protocol would lock out. Install" \
+    "the chart with the value securityProtocol: PLAINTEXT or SSL to go on as before, or SASL_SSL to ask for logins" >&2
+  exit 1
+fi
+if [ "$PROTOCOL" != SASL_SSL ]; then rm -f $logins
+elif [ ! -e $logins ]; then touch $logins && sync -f $logins; fi
+
 roles=broker
 listeners=CLIENT://$address:9092,INTERNAL://$address:9091
 advertised=CLIENT://$host:9092,INTERNAL://$host:9091
@@ -21,7 +31,8 @@ if ((id < CONTROLLERS)); then
 fi
 
 {
-  cat /etc/moldau/chart/server.properties
+  # Of two lines with one key, the later one counts.
+  awk 1 /etc/moldau/{chart,chart-config}/server.properties
   printf '\n%s' "node.id=$id" "process.roles=$roles" "listeners=$listeners" "advertised.listeners=$advertised" \
     "moldau.metrics.listeners=http://$address:9404"
   echo

@@ -5,6 +5,7 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 
 {{- define "moldau.check" -}}
 {{- include "moldau.checkSizes" . -}}
+{{- include "moldau.checkProtocol" . -}}
 {{- include "moldau.checkFeatures" . -}}
 {{- include "moldau.checkConsole" . -}}
 {{- include "moldau.checkTables" . -}}
@@ -40,14 +41,27 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- end -}}
 {{- end -}}
 
+{{- define "moldau.checkProtocol" -}}
+{{- $protocol := include "moldau.protocol" . -}}
+{{- $needs := printf "needs securityProtocol SASL_SSL, and not %s" $protocol -}}
+{{- if eq $protocol "SASL_SSL" -}}
+{{- else if .Values.users.secretName -}}
+  {{- fail (printf "users.secretName %s, which asks for no password" $needs) -}}
+{{- else if and .Values.tls.secretName (eq $protocol "PLAINTEXT") -}}
+  {{- fail "tls.secretName has no use with securityProtocol PLAINTEXT, and an upgrade cannot turn TLS on" -}}
+{{- else if .Values.external.domain -}}
+  {{- fail (printf "external.domain %s, or anyone who reaches the load balancers could read and delete all data" $needs) -}}
+{{- else if .Values.console.enabled -}}
+  {{- fail (printf "console.enabled %s, or anyone who reaches the Service could read and delete all data" $needs) -}}
+{{- else if .Values.signOn.issuer -}}
+  {{- fail (printf "signOn.issuer %s, which has no authentication or ACLs" $needs) -}}
+{{- else if and .Values.schemaRegistry.enabled (eq $protocol "SSL") -}}
+  {{- fail (printf "schemaRegistry.enabled %s, because the registry serves HTTPS only with authentication" $needs) -}}
+{{- end -}}
+{{- end -}}
+
 {{- define "moldau.checkFeatures" -}}
-{{- if and .Values.users.secretName (not .Values.tls.secretName) -}}
-  {{- fail "users.secretName needs tls.secretName, because nodes authenticate each other with that certificate" -}}
-{{- else if and .Values.external.domain (not .Values.users.secretName) -}}
-  {{- fail "external.domain needs users.secretName, or anyone who reaches the load balancers could read and delete all data" -}}
-{{- else if and .Values.schemaRegistry.enabled .Values.tls.secretName (not .Values.users.secretName) -}}
-  {{- fail "with TLS, schemaRegistry.enabled needs users.secretName, because the registry serves HTTPS only with authentication" -}}
-{{- else if and .Values.serviceMonitor.enabled (not (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1")) -}}
+{{- if and .Values.serviceMonitor.enabled (not (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1")) -}}
   {{- fail "serviceMonitor.enabled needs the Prometheus Operator; give `helm template` the option --api-versions monitoring.coreos.com/v1" -}}
 {{- end -}}
 {{- range $label, $_ := include "moldau.selector" . | fromYaml -}}
@@ -60,9 +74,7 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- define "moldau.checkConsole" -}}
 {{- $console := .Values.console -}}
 {{- $signOn := .Values.signOn -}}
-{{- if and $console.enabled (not .Values.users.secretName) -}}
-  {{- fail "console.enabled needs users.secretName, or anyone who reaches the Service could read and delete all data" -}}
-{{- else if and $console.ingress.host (not $console.enabled) -}}
+{{- if and $console.ingress.host (not $console.enabled) -}}
   {{- fail "console.ingress.host needs console.enabled" -}}
 {{- else if and $signOn.clientId (not (and $signOn.issuer $signOn.secretName)) -}}
   {{- fail "signOn.clientId needs signOn.issuer, and signOn.secretName with the client's secret" -}}
@@ -70,8 +82,6 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
   {{- fail "signOn.clientId needs console.ingress.host or signOn.consoleUrl, to which the provider sends browsers back" -}}
 {{- else if and $signOn.issuer (not $signOn.audience) -}}
   {{- fail "signOn.issuer needs signOn.audience, or tokens for other services would be accepted" -}}
-{{- else if and $signOn.issuer (not .Values.users.secretName) -}}
-  {{- fail "signOn.issuer needs users.secretName, which turns on authentication and ACLs" -}}
 {{- end -}}
 {{- end -}}
 
@@ -94,8 +104,9 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- define "moldau.checkSettings" -}}
 {{- $owned := dict
   "(node|broker)\\.id|process\\.roles|controller\\.quorum\\.(voters|bootstrap\\.servers|auto\\.join\\.enable)" "it follows from the value controllers"
-  "(advertised\\.)?listeners|listener\\.security\\.protocol\\.map|(controller\\.listener\\.names|inter\\.broker\\.listener\\.name)|security\\.inter\\.broker\\.protocol" "the chart's Services depend on it; see the values tls, users and external"
+  "(advertised\\.)?listeners|listener\\.security\\.protocol\\.map|(controller\\.listener\\.names|inter\\.broker\\.listener\\.name)|security\\.inter\\.broker\\.protocol" "the chart's Services depend on it; see the values securityProtocol and external"
   "moldau\\.(metrics|registry)\\.listeners" "the chart's probes and Services depend on it"
+  "moldau\\.metrics\\.token\\.file" "the pods and the ServiceMonitor share the token of a Secret"
   "(metadata\\.)?log\\.dirs?" "data outside the pod's volume would be lost"
   "broker\\.rack" "all brokers would be in one rack; set racks.nodeLabel"
   "default\\.replication\\.factor" "set replicationFactor"
@@ -169,7 +180,7 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
   "controllers" "the pods' roles were decided when their volumes were formatted"
   "clusterId" "the volumes belong to that cluster"
   "clusterDomain" "the quorum knows its voters by their DNS names"
-  "tls" "restarted pods could not talk to the others"
+  "tls" "restarted pods could not talk to the others; uninstall the release, which keeps its volumes, and install it again"
   "persistence.size" "Kubernetes does not allow it in a StatefulSet; enlarge each PersistentVolumeClaim instead"
   "persistence.storageClass" "Kubernetes does not allow it in a StatefulSet" -}}
 {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "moldau.name" .) -}}

@@ -82,6 +82,30 @@ imagePullSecrets:
 {{- end }}
 {{- end -}}
 
+{{/* What the pods of all Jobs have. It ends in their `spec`, so that a caller can go on there. */}}
+{{- define "moldau.hookPod" -}}
+{{- $labels := include "moldau.labels" . | fromYaml | merge (dict "app.kubernetes.io/component" "hook") -}}
+{{- $own := .Values.hooks -}}
+metadata:
+  labels: {{ mergeOverwrite (dict) .Values.podLabels ($own.podLabels | default dict) $labels | toJson }}
+  # Any of the nodes' annotations could add a sidecar, beside which a Job would never end.
+  annotations: {{ $own.podAnnotations | default dict | toJson }}
+spec:
+  {{- include "moldau.pod" . | nindent 2 }}
+  restartPolicy: Never
+  # The machines that the nodes' affinity chooses may have no room for another pod.
+  affinity: {{ $own.affinity | default dict | toJson }}
+{{- end -}}
+
+{{/* The volume with which one container of a pod can call the API server. */}}
+{{- define "moldau.apiCredentials" -}}
+- name: api-credentials
+  projected:
+    sources:
+      - serviceAccountToken: {path: token, expirationSeconds: 600}
+      - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+{{- end -}}
+
 {{/* The number that one of Kubernetes' quantities stands for. It is empty for a unit above Gi, or for no quantity. */}}
 {{- define "moldau.quantity" -}}
 {{- $units := dict "" 1 "m" 0.001 "k" 1e3 "Ki" 1024 "M" 1e6 "Mi" 1048576 "G" 1e9 "Gi" 1073741824 -}}
@@ -129,7 +153,7 @@ If no pod becomes ready, Kubernetes does not replace the old ones.
 controllers: {{ .Values.controllers | quote }}
 clusterId: {{ include "moldau.recordedClusterId" . | quote }}
 clusterDomain: {{ .Values.clusterDomain | quote }}
-tls: {{ empty .Values.tls.secretName | ternary "off" "on" | quote }}
+tls: {{ if include "moldau.generatesCertificate" . }}"generated"{{ else if include "moldau.hasTls" . }}"on"{{ else }}"off"{{ end }}
 persistence.size: {{ .Values.persistence.size | quote }}
 persistence.storageClass: {{ .Values.persistence.storageClass | quote }}
 {{- end -}}

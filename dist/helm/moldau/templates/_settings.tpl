@@ -1,5 +1,5 @@
 {{/*
-The settings of nodes and of administrative clients. Nothing here may depend on `replicas`, because scaling would then
+The settings of nodes and of the chart's own clients. Nothing here may depend on `replicas`, because scaling would then
 restart every pod.
 */}}
 
@@ -24,10 +24,10 @@ restart every pod.
 {{- end -}}
 {{- end -}}
 
-{{/* scripts/prepare.sh adds the lines that differ between pods. */}}
+{{/* scripts/prepare.sh adds the value `config`, and the lines that differ between pods. */}}
 {{- define "moldau.serverProperties" -}}
-{{- $nodes := empty .Values.tls.secretName | ternary "PLAINTEXT" "SSL" -}}
-{{- $clients := empty .Values.users.secretName | ternary $nodes "SASL_SSL" -}}
+{{- $nodes := include "moldau.hasTls" . | empty | ternary "PLAINTEXT" "SSL" -}}
+{{- $clients := include "moldau.protocol" . -}}
 log.dirs=/var/lib/kafka/data/logs
 # The metadata log is on the same volume, and must still be written when that is full.
 moldau.metadata.reserve.bytes=67108864
@@ -51,14 +51,18 @@ rlmm.config.remote.log.metadata.topic.min.isr={{ . }}
 {{- end }}
 auto.create.topics.enable=false
 moldau.balance=act
-{{- if .Values.tls.secretName }}
+{{- if include "moldau.hasTls" . }}
 ssl.keystore.type=PEM
 ssl.keystore.location=/run/moldau/keystore.pem
 ssl.truststore.type=PEM
 ssl.truststore.location=/etc/moldau/tls/ca.crt
 listener.name.internal.ssl.client.auth=required
+moldau.metrics.token.file=/etc/moldau/metrics/token
+{{- else }}
+# The pods read each other's metrics, also if the value config adds an authorizer.
+moldau.metrics.open=true
 {{- end }}
-{{- if .Values.users.secretName }}
+{{- if include "moldau.hasUsers" . }}
 sasl.enabled.mechanisms=SCRAM-SHA-512{{ if .Values.signOn.issuer }},OAUTHBEARER{{ end }}
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 super.users={{ range $i, $user := .Values.users.superUsers }}{{ if $i }};{{ end }}User:{{ $user }}{{ end }}
@@ -79,8 +83,6 @@ moldau.audit.file.bytes={{ mul .Values.audit.fileMiB 1048576 }}
 moldau.audit.files={{ int .Values.audit.files }}
 moldau.audit.required={{ .Values.audit.required }}
 {{- end }}
-# The value config follows. Of two lines with one key, the later one counts.
-{{ include "moldau.properties" (list "" .Values.config) }}
 {{- end -}}
 
 {{/* The client's secret reaches a node as a variable, so that the ConfigMap does not hold it. */}}
@@ -106,7 +108,7 @@ moldau.oidc.console.url: {{ .consoleUrl | default (print "https://" $.Values.con
 {{/* With these settings, a command has the permissions of a node. */}}
 {{- define "moldau.adminProperties" -}}
 bootstrap.servers={{ include "moldau.controllers" (list . 9091) }}
-{{- if .Values.tls.secretName }}
+{{- if include "moldau.hasTls" . }}
 config.providers=dir
 config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
 security.protocol=SSL
@@ -115,5 +117,23 @@ ssl.keystore.key=${dir:/etc/moldau/tls:tls.key}
 ssl.keystore.certificate.chain=${dir:/etc/moldau/tls:tls.crt}
 ssl.truststore.type=PEM
 ssl.truststore.location=/etc/moldau/tls/ca.crt
+{{- end }}
+{{- end -}}
+
+{{/* A writer of tables connects as any client does. Takes the root context and the writer's key. */}}
+{{- define "moldau.writerProperties" -}}
+{{- $root := index . 0 -}}
+bootstrap.servers={{ include "moldau.controllers" (list $root 9092) }}
+security.protocol={{ include "moldau.protocol" $root }}
+{{- if include "moldau.hasTls" $root }}
+ssl.truststore.type=PEM
+ssl.truststore.location=/etc/moldau/login/ca.crt
+{{- end }}
+{{- if include "moldau.hasUsers" $root }}
+config.providers=dir
+config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
+sasl.mechanism=SCRAM-SHA-512
+sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required \
+  username="{{ include "moldau.writerUser" (index . 1) }}" password="${dir:/etc/moldau/login:password}";
 {{- end }}
 {{- end -}}

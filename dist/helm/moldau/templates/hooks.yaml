@@ -4,10 +4,11 @@ ConfigMap can be older than they are, or missing.
 */ -}}
 {{- $name := include "moldau.name" . -}}
 {{- $events := dict "before" "pre-upgrade,pre-rollback" "after" "post-upgrade,post-rollback" -}}
-{{- if or .Values.users.secretName .Values.apply.configMapName }}{{ $_ := set $events "after" (print "post-install," $events.after) }}{{ end -}}
+{{- if or (include "moldau.hasUsers" .) .Values.apply.configMapName }}{{ $_ := set $events "after" (print "post-install," $events.after) }}{{ end -}}
 {{- range $step, $when := $events }}
 {{- with $ }}
 {{- $applies := and .Values.apply.configMapName (eq $step "after") }}
+{{- $setsUsers := and (include "moldau.hasUsers" .) (eq $step "after") }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -26,17 +27,7 @@ spec:
   # A drain that is refused would be refused again. The second Job may lose its broker to the rolling update.
   backoffLimit: {{ eq $step "before" | ternary 0 3 }}
   template:
-    metadata:
-      {{- $labels := include "moldau.labels" . | fromYaml | merge (dict "app.kubernetes.io/component" "hook") }}
-      {{- $own := .Values.hooks }}
-      labels: {{ mergeOverwrite (dict) .Values.podLabels ($own.podLabels | default dict) $labels | toJson }}
-      # Any of the nodes' annotations could add a sidecar, beside which a Job would never end.
-      annotations: {{ $own.podAnnotations | default dict | toJson }}
-    spec:
-      {{- include "moldau.pod" . | nindent 6 }}
-      restartPolicy: Never
-      # The machines that the nodes' affinity chooses may have no room for another pod.
-      affinity: {{ $own.affinity | default dict | toJson }}
+    {{- include "moldau.hookPod" . | nindent 4 }}
       containers:
         - name: hook
           {{- include "moldau.image" . | nindent 10 }}
@@ -63,6 +54,9 @@ spec:
             - {name: REPLICAS, value: {{ quote .Values.replicas }}}
             - {name: REPAIR_ADVICE, value: {{ include "moldau.repairAdvice" . | quote }}}
             - {name: ADMIN_PROPERTIES, value: {{ include "moldau.adminProperties" . | quote }}}
+            {{- if $setsUsers }}
+            - {name: WRITER_RIGHTS, value: {{ include "moldau.writerRights" . | quote }}}
+            {{- end }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             {{- if $applies }}
@@ -71,11 +65,12 @@ spec:
             - {name: passwords, mountPath: /etc/moldau/passwords, readOnly: true}
             {{- end }}
             {{- end }}
-            {{- if .Values.tls.secretName }}
+            {{- if include "moldau.hasTls" . }}
             - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
             {{- end }}
-            {{- if and .Values.users.secretName (eq $step "after") }}
+            {{- if $setsUsers }}
             - {name: users, mountPath: /etc/moldau/users, readOnly: true}
+            - {name: writers, mountPath: /etc/moldau/writers, readOnly: true}
             {{- end }}
       volumes:
         - {name: tmp, emptyDir: {}}
@@ -85,11 +80,19 @@ spec:
         - {name: passwords, secret: {secretName: {{ quote . }}}}
         {{- end }}
         {{- end }}
-        {{- with .Values.tls.secretName }}
-        - {name: tls, secret: {secretName: {{ quote . }}, optional: {{ eq $step "before" }}}}
+        {{- if include "moldau.hasTls" . }}
+        - {name: tls, secret: {secretName: {{ include "moldau.tlsSecret" . | quote }}, optional: {{ eq $step "before" }}}}
         {{- end }}
-        {{- if and .Values.users.secretName (eq $step "after") }}
+        {{- if $setsUsers }}
+        {{- if .Values.users.secretName }}
         - {name: users, secret: {secretName: {{ quote .Values.users.secretName }}}}
+        {{- else if include "moldau.generatesAdmin" . }}
+        - {name: users, secret: {secretName: {{ $name }}-admin, items: [{key: password, path: admin}]}}
+        {{- else }}
+        - {name: users, emptyDir: {}}
+        {{- end }}
+        {{- $hasWriters := .Values.tables | default dict | values | compact }}
+        - {name: writers, secret: {secretName: {{ $name }}-writers, optional: {{ empty $hasWriters }}}}
         {{- end }}
 {{- end }}
 {{- end }}

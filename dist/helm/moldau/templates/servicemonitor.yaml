@@ -12,5 +12,10 @@ spec:
   selector:
     matchLabels: {{- include "moldau.selector" . | nindent 6 }}
   endpoints:
-    - {port: metrics, path: /metrics, interval: {{ .Values.serviceMonitor.interval }}}
+    - port: metrics
+      path: /metrics
+      interval: {{ .Values.serviceMonitor.interval }}
+      {{- if include "moldau.hasTls" . }}
+      authorization: {type: Bearer, credentials: {name: {{ include "moldau.name" . }}-metrics, key: token}}
+      {{- end }}
 {{- end }}

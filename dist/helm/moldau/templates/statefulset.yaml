@@ -1,6 +1,5 @@
 {{- include "moldau.check" . -}}
 {{- $name := include "moldau.name" . -}}
-{{- $hasTls := not (empty .Values.tls.secretName) -}}
 {{- $period := int .Values.probes.periodSeconds -}}
 # One StatefulSet holds controllers and brokers. Kubernetes would update two sets at once, and so stop two brokers.
 apiVersion: apps/v1
@@ -26,7 +25,7 @@ spec:
   template:
     metadata:
       labels: {{ include "moldau.selector" . | fromYaml | merge (deepCopy .Values.podLabels) | toJson }}
-      {{- $checksum := include (print .Template.BasePath "/configmap.yaml") . | sha256sum }}
+      {{- $checksum := print (include (print .Template.BasePath "/configmap.yaml") .) (toJson .Values.config) | sha256sum }}
       annotations: {{ merge (dict "moldau.dev/settings" $checksum) .Values.podAnnotations | toJson }}
     spec:
       {{- include "moldau.pod" . | nindent 6 }}
@@ -37,7 +36,7 @@ spec:
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          whenUnsatisfiable: {{ .Values.whenUnevenlySpread }}
+          whenUnsatisfiable: {{ .Values.whenUnevenlySpread | default "DoNotSchedule" }}
           # A machine that takes no pods would count as the emptiest, and keep all others from taking a second.
           nodeTaintsPolicy: Honor
           labelSelector:
@@ -65,6 +64,7 @@ spec:
         - name: prepare
           command: [bash, /etc/moldau/chart/prepare.sh]
           {{- include "moldau.nodeContainer" . | nindent 10 }}
+            - {name: chart-config, mountPath: /etc/moldau/chart-config, readOnly: true}
             {{- if .Values.racks.nodeLabel }}
             - {name: api-credentials, mountPath: /etc/moldau/api, readOnly: true}
             {{- end }}
@@ -113,21 +113,19 @@ spec:
           {{- end }}
       volumes:
         - {name: chart, configMap: {name: {{ $name }}}}
+        - {name: chart-config, secret: {secretName: {{ $name }}-chart-config}}
         - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
         - {name: tmp, emptyDir: {}}
-        {{- if $hasTls }}
-        - {name: tls, secret: {secretName: {{ quote .Values.tls.secretName }}}}
+        {{- if include "moldau.hasTls" . }}
+        - {name: tls, secret: {secretName: {{ include "moldau.tlsSecret" . | quote }}}}
+        - {name: metrics-token, secret: {secretName: {{ $name }}-metrics, items: [{key: token, path: token}]}}
         {{- end }}
         {{- with .Values.signOn.caSecretName }}
         - {name: provider, secret: {secretName: {{ quote . }}, items: [{key: ca.crt, path: ca.crt}]}}
         {{- end }}
         {{- if .Values.racks.nodeLabel }}
         # Only the init container gets a token.
-        - name: api-credentials
-          projected:
-            sources:
-              - serviceAccountToken: {path: token, expirationSeconds: 600}
-              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+        {{- include "moldau.apiCredentials" . | nindent 8 }}
         {{- end }}
         {{- range .Values.extraVolumes }}
         - {{ toJson . }}
@@ -143,7 +141,7 @@ spec:
         resources:
           requests: {storage: {{ quote .Values.persistence.size }}}
 
-{{- /* What both containers of a pod have. It ends with the mounts, so that a caller can add one. */ -}}
+{{- /* What both containers of a pod have. It ends with the mounts, so that a caller can add to them. */ -}}
 {{- define "moldau.nodeContainer" -}}
 {{ include "moldau.image" . }}
 resources: {{ toJson .Values.resources }}
@@ -162,10 +160,12 @@ env:
   - {name: RESTORE_IN_PLACE, value: {{ quote . }}}
   {{- end }}
   - {name: CONTROLLERS, value: {{ quote .Values.controllers }}}
+  - {name: PROTOCOL, value: {{ include "moldau.protocol" . }}}
+  - {name: IS_SECURE_BY_DEFAULT, value: {{ include "moldau.isSecureByDefault" . | quote }}}
   - {name: RACK_LABEL, value: {{ quote .Values.racks.nodeLabel }}}
   - {name: EXTERNAL_DOMAIN, value: {{ quote .Values.external.domain }}}
   {{- if .Values.schemaRegistry.enabled }}
-  - {name: REGISTRY_SCHEME, value: {{ empty .Values.users.secretName | ternary "http" "https" }}}
+  - {name: REGISTRY_SCHEME, value: {{ include "moldau.hasUsers" . | empty | ternary "http" "https" }}}
   {{- end }}
   {{- with .Values.signOn.secretName }}
   - {name: KAFKA_MOLDAU_OIDC_CLIENT_SECRET, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: client-secret}}}
@@ -178,8 +178,9 @@ volumeMounts:
   - {name: chart, mountPath: /etc/moldau/chart, readOnly: true}
   - {name: run, mountPath: /run/moldau}
   - {name: tmp, mountPath: /tmp}
-  {{- if .Values.tls.secretName }}
+  {{- if include "moldau.hasTls" . }}
   - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
+  - {name: metrics-token, mountPath: /etc/moldau/metrics, readOnly: true}
   {{- end }}
   {{- if .Values.signOn.caSecretName }}
   - {name: provider, mountPath: /etc/moldau/provider, readOnly: true}

@@ -1,4 +1,4 @@
-{{- /* Each entry of the value `tables` is a Deployment of `moldau table run`. It connects as the Jobs do. */ -}}
+{{- /* Each entry of the value `tables` is a Deployment of `moldau table run`. It has a user of its own. */ -}}
 {{- $name := include "moldau.name" . -}}
 {{- $writers := include "moldau.labels" . | fromYaml | merge (dict "app.kubernetes.io/component" "table-writer") -}}
 {{- range $key, $writer := .Values.tables }}
@@ -39,6 +39,9 @@ spec:
             - {{ print "--to=" $writer.place | quote }}
             - --work-dir=/var/cache/moldau
             - --metrics=0.0.0.0:9404
+            {{- if include "moldau.hasTls" . }}
+            - --metrics-token-file=/etc/moldau/login/metrics-token
+            {{- end }}
             {{- with $writer.mode }}
             - --mode={{ . }}
             {{- end }}
@@ -52,7 +55,7 @@ spec:
             - {{ quote . }}
             {{- end }}
           env:
-            - {name: ADMIN_PROPERTIES, value: {{ include "moldau.adminProperties" . | quote }}}
+            - {name: CLIENT_PROPERTIES, value: {{ include "moldau.writerProperties" (list . $key) | quote }}}
             - {name: TABLE_TOPICS, value: {{ join " " $writer.topics | quote }}}
             {{- range $writer.extraEnv }}
             - {{ toJson . }}
@@ -62,11 +65,11 @@ spec:
           {{- end }}
           ports:
             - {name: metrics, containerPort: 9404}
-          {{- if .Values.tls.secretName }}
-          # A client reads its certificates once, so renewed ones restart it.
+          {{- if include "moldau.hasTls" . }}
+          # A client reads its credentials once, so new ones restart it.
           livenessProbe:
             exec:
-              command: [bash, -c, "cat /etc/moldau/tls/{tls,ca}.crt | cmp - /tmp/certificates"]
+              command: [bash, -c, "cat /etc/moldau/login/* | cmp -s - /tmp/login"]
             periodSeconds: 60
             timeoutSeconds: 10
           {{- end }}
@@ -79,8 +82,8 @@ spec:
             {{- if $writer.storeConfigSecretName }}
             - {name: store, mountPath: /etc/moldau/store, readOnly: true}
             {{- end }}
-            {{- if .Values.tls.secretName }}
-            - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
+            {{- if include "moldau.hasTls" . }}
+            - {name: login, mountPath: /etc/moldau/login, readOnly: true}
             {{- end }}
             {{- range $writer.extraVolumeMounts }}
             - {{ toJson . }}
@@ -94,8 +97,16 @@ spec:
         {{- with $writer.storeConfigSecretName }}
         - {name: store, secret: {secretName: {{ quote . }}, items: [{key: store.properties, path: store.properties}]}}
         {{- end }}
-        {{- with .Values.tls.secretName }}
-        - {name: tls, secret: {secretName: {{ quote . }}}}
+        {{- if include "moldau.hasTls" . }}
+        # The writer sees only these keys of the Secrets.
+        - name: login
+          projected:
+            sources:
+              - secret: {name: {{ include "moldau.tlsSecret" . | quote }}, items: [{key: ca.crt, path: ca.crt}]}
+              - secret: {name: {{ $name }}-metrics, items: [{key: writers-token, path: metrics-token}]}
+              {{- if include "moldau.hasUsers" . }}
+              - secret: {name: {{ $name }}-writers, items: [{key: {{ quote $key }}, path: password}]}
+              {{- end }}
         {{- end }}
         {{- range $writer.extraVolumes }}
         - {{ toJson . }}
@@ -131,6 +142,11 @@ spec:
   selector:
     matchLabels: {{ toJson $writers }}
   endpoints:
-    - {port: metrics, path: /metrics, interval: {{ .Values.serviceMonitor.interval }}}
+    - port: metrics
+      path: /metrics
+      interval: {{ .Values.serviceMonitor.interval }}
+      {{- if include "moldau.hasTls" . }}
+      authorization: {type: Bearer, credentials: {name: {{ include "moldau.name" . }}-metrics, key: writers-token}}
+      {{- end }}
 {{- end }}
 {{- end }}

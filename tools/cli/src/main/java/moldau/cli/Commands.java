@@ -25,6 +25,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
 import moldau.cli.pod.PodPreparation;
+import moldau.cli.pod.ReleasePreparation;
 import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.quota.QuotaCommand;
 import moldau.cli.race.RaceCommand;
@@ -115,6 +116,7 @@ final class Commands {
             case "help", "-h", "--help" -> help(terminal, rest);
             case "version", "-V", "--version" -> version(terminal, rest);
             case "prepare-pod" -> PodPreparation.run(terminal, rest);
+            case "prepare-release" -> ReleasePreparation.run(terminal, rest);
             case "train" -> Training.serve(Main::run, rest);
             case "tour" -> Training.tour(Main::run, String.join(" ", rest));
             default -> {

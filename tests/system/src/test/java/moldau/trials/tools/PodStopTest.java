@@ -32,7 +32,7 @@ class PodStopTest {
               local url=${*: -1}
               case $url in
                 */stopping) url=${url#http://}; cat "${url%%:*}.flags/stopping" ;;
-                */metrics) echo "${METRICS:-}" ;;
+                9404) echo "${METRICS:-}" ;;
                 */may-stop) may_stop ;;
               esac
             }

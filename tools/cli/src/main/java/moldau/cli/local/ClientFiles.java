@@ -68,7 +68,12 @@ public final class ClientFiles {
     }
 
     public void write(String user, String password) {
-        write(MODULE + " required username=\"" + quoted(user) + "\" password=\"" + quoted(password) + "\";");
+        write(login(user, password));
+    }
+
+    /// Returns the value of `sasl.jaas.config` for a user.
+    public static String login(String user, String password) {
+        return MODULE + " required username=\"" + quoted(user) + "\" password=\"" + quoted(password) + "\";";
     }
 
     /// @param login the value of `sasl.jaas.config`

@@ -10,7 +10,7 @@ public final class NewUser {
     private static final String LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnpqrstuvwxyz23456789";
     /// This length gives a password about 139 bits of entropy.
     private static final int PASSWORD_LETTERS = 24;
-    static final String MECHANISM = "SCRAM-SHA-512";
+    public static final String MECHANISM = "SCRAM-SHA-512";
     private static final int ITERATIONS = 8_192;
     private static final int SALT_BYTES = 26;
 

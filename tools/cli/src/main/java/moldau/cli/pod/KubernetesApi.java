@@ -2,8 +2,10 @@ package moldau.cli.pod;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -13,17 +15,19 @@ import moldau.base.http.RouteOptions;
 import moldau.base.os.OsWeb;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.registry.json.PlainJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads a label of a Kubernetes node from the API server. A pod cannot see the labels of its node in any other way.
+/// The few requests that the chart's pods send to the API server of Kubernetes.
 ///
 /// @param credentials the directory with the files `token` and `ca.crt` of a service account
 record KubernetesApi(String host, int port, Path credentials) {
     private static final int TIMEOUT_MS = 20_000;
+    private static final String JSON = "application/json";
 
     static KubernetesApi of(Map<String, String> environment, Path credentials) {
         String host = environment.getOrDefault("KUBERNETES_SERVICE_HOST", "");
@@ -34,10 +38,12 @@ record KubernetesApi(String host, int port, Path credentials) {
         return new KubernetesApi(host, Integer.parseInt(port), credentials);
     }
 
+    /// A pod cannot see the labels of its node in any other way.
+    ///
     /// @throws Failure if the node cannot be read, or has no such label
     String nodeLabel(String node, String label) {
         try {
-            String value = OsWeb.WEB.read(request("/api/v1/nodes/" + node), route(), (status, json) -> {
+            String value = OsWeb.WEB.read(request("GET", "/api/v1/nodes/" + node, null), route(), (status, json) -> {
                 if (status != 200) throw new IOException("the response has the HTTP status " + status);
                 return label(json, label);
             });
@@ -74,10 +80,42 @@ record KubernetesApi(String host, int port, Path credentials) {
         return null;
     }
 
-    private Web.Request request(String path) throws IOException, URISyntaxException {
+    /// @return empty if there is no such object
+    /// @throws Failure if the API server does not say whether there is one
+    Map<?, ?> find(String path) {
+        Web.Response response = send("GET", path, null);
+        return response.status() == HttpURLConnection.HTTP_NOT_FOUND ? Map.of() : object(response, "GET " + path);
+    }
+
+    void write(String method, String path, Map<?, ?> object) {
+        object(send(method, path, PlainJson.write(object).getBytes(StandardCharsets.UTF_8)), method + " " + path);
+    }
+
+    private Web.Response send(String method, String path, byte[] body) {
+        try {
+            return OsWeb.WEB.send(request(method, path, body), route());
+        } catch (WebFault | IOException | IllegalArgumentException | URISyntaxException e) {
+            throw failed(method + " " + path, e instanceof WebFault fault ? fault.reason() : e.getMessage());
+        }
+    }
+
+    /// The error never quotes a response that has succeeded, because that may be a Secret.
+    private Map<?, ?> object(Web.Response response, String request) {
+        String body = new String(response.body(), StandardCharsets.UTF_8);
+        if (response.status() / 100 != 2) throw failed(request, "HTTP status " + response.status() + ": " + body);
+        if (PlainJson.read(body) instanceof Map<?, ?> object) return object;
+        throw failed(request, "the response is no JSON object");
+    }
+
+    private Failure failed(String request, String why) {
+        return Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE",
+                request + " failed at the Kubernetes API " + host + ": " + why.strip());
+    }
+
+    private Web.Request request(String method, String path, byte[] body) throws IOException, URISyntaxException {
         String token = Files.readString(credentials.resolve("token")).strip();
-        return new Web.Request(new URI("https", null, host, port, path, null, null).toString(),
-                Map.of("Accept", "application/json", "Authorization", "Bearer " + token), null);
+        return new Web.Request(method, new URI("https", null, host, port, path, null, null).toString(),
+                Map.of("Accept", JSON, "Content-Type", JSON, "Authorization", "Bearer " + token), body);
     }
 
     private Web.Route route() {

@@ -19,9 +19,28 @@ record NodeCertificate(X509Certificate certificate) {
 
     static NodeCertificate read(Path file) {
         try {
-            return new NodeCertificate(Authority.certificate(Files.readString(file)));
-        } catch (IOException | GeneralSecurityException e) {
-            throw PodPreparation.invalid(file + " is not a certificate in PEM format: " + e.getMessage());
+            return parse(Files.readString(file), file.toString());
+        } catch (IOException e) {
+            throw PodPreparation.invalid(file + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// @param where the source of the text, for an error message
+    static NodeCertificate parse(String pem, String where) {
+        try {
+            return new NodeCertificate(Authority.certificate(pem));
+        } catch (GeneralSecurityException e) {
+            throw PodPreparation.invalid(where + " is not a certificate in PEM format: " + e.getMessage());
+        }
+    }
+
+    List<String> dnsNames() {
+        try {
+            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
+            return all == null ? List.of() : all.stream().filter(each -> each.get(0).equals(DNS_NAME))
+                    .map(each -> each.get(1).toString().toLowerCase(Locale.ROOT)).toList();
+        } catch (CertificateParsingException e) {
+            throw PodPreparation.invalid("the names of the TLS certificate cannot be read: " + e.getMessage());
         }
     }
 
@@ -43,9 +62,7 @@ record NodeCertificate(X509Certificate certificate) {
                 throw PodPreparation.invalid("the TLS certificate must allow both server and client authentication,"
                         + " because nodes also connect to each other with it");
             }
-            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-            List<String> names = all == null ? List.of() : all.stream().filter(each -> each.get(0).equals(DNS_NAME))
-                    .map(each -> each.get(1).toString().toLowerCase(Locale.ROOT)).toList();
+            List<String> names = dnsNames();
             for (String host : hosts) {
                 String wildcard = "*" + host.substring(Math.max(0, host.indexOf('.')));
                 if (names.contains(host) || names.contains(wildcard)) continue;

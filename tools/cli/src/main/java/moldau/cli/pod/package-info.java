@@ -1,2 +1,3 @@
-/// What the Helm chart's init container does before a node starts in a Kubernetes pod. Read [PodPreparation] first.
+/// What the Helm chart runs before its nodes start: [ReleasePreparation] generates the credentials of a release, and
+/// [PodPreparation] is the init container of each pod.
 package moldau.cli.pod;
