@@ -172,6 +172,10 @@ sections:
         since: 2.0.0
         purpose: A restore has brought old records, and retention counts from this time.
         apache: It deletes the records by their timestamps.
+      - names: [moldau.dead.letter.sources]
+        since: 2.0.0
+        purpose: The readers of a dead-letter topic also need `Read` on the topics whose jobs it has copies of.
+        apache: It asks only for `Read` on the dead-letter topic.
       - names:
           - moldau.balance.pinned
           - moldau.balance.throttle
@@ -699,6 +703,10 @@ sections:
         since: 2.0.0
         purpose: The group has read a deleted topic of that name, and gets the start of the next one.
         apache: It lists the offset until that expires.
+      - names: [An ACL's id with the UUID version 8]
+        since: 2.0.0
+        purpose: A removed user has left the ACL, so no new SCRAM user gets that name.
+        apache: It keeps the id, and gives the name to a new user.
       - names: [A base offset above 0 in a batch for `_schemas`]
         since: 0.3.0
         purpose: The batch is appended only if the log ends at that offset minus one.
@@ -954,7 +962,7 @@ others: [
   .class, .jar, .jsonl, .new, adapter, audit-, moldau-analytics, moldau-cli.jar, moldau-cluster, moldau-connect,
   moldau-data, moldau-demo, moldau-node, moldau-secure, moldau-table-,
   # Names of clients, cookies and threads.
-  moldau-backup, moldau-cli, moldau-console-, moldau-doctor, moldau-java, moldau-mirror, moldau-mirror-,
+  moldau-backup, moldau-cli, moldau-doctor, moldau-java, moldau-mirror, moldau-mirror-,
   moldau-store-watch, moldau-tables,
   # Columns and fields.
   _claim_names, _format, _headers, _key, _namespace, _nonfinite, _nulls, _offset, _partition, _schema, _schema_id,

@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import moldau.base.settings.Secret;
 
 /// The mechanisms of SCRAM (RFC 5802, KIP-84) that requests and records number, and their arithmetic:
 ///
@@ -96,6 +97,11 @@ public enum ScramMechanism {
     /// @param all the messages that are proved, see `ScramText`
     public byte[] proof(byte[] saltedPassword, String all) {
         return mixed(hmac(saltedPassword, "Client Key"), signature(storedKey(saltedPassword), all));
+    }
+
+    /// Whether this is the password behind `storedKey`. It is slow by design.
+    public boolean isPassword(Secret password, byte[] salt, int iterations, byte[] storedKey) {
+        return MessageDigest.isEqual(storedKey, storedKey(salted(password.reveal(), salt, iterations)));
     }
 
     /// Whether it is the proof of who has the password behind `storedKey`.

@@ -16,6 +16,7 @@ import moldau.base.Saturating;
 import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.audit.Audit;
+import moldau.base.settings.Secret;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.api.SchemaIds;
@@ -38,6 +39,7 @@ import moldau.broker.config.TokenSettings;
 import moldau.broker.connection.Apis;
 import moldau.broker.connection.Asker;
 import moldau.broker.connection.BoundListener;
+import moldau.broker.connection.Credential;
 import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.InternalFlushUpgrade;
@@ -528,6 +530,11 @@ public final class Node {
     /// Returns what checks the bearer tokens of a listener, or null if it does not offer OAUTHBEARER.
     public TokenCheck tokens(String listener) {
         return guards.authentications().tokens(listener);
+    }
+
+    /// Returns the credential of a password with which a service of this node has logged in to a listener.
+    public Credential heldPassword(String listener, String mechanism, String user, Secret password) {
+        return guards.authentications().heldPassword(listener, mechanism, user, password);
     }
 
     /// Returns how this node logs in to that listener of other nodes, or null if it does not.

@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import moldau.base.Endpoint;
+import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.base.tls.TlsIdentity;
 import moldau.broker.Node;
@@ -28,6 +29,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.OidcSettings;
 import moldau.broker.config.PluginSettings;
 import moldau.broker.config.SecurityProtocol;
+import moldau.broker.connection.Credential;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.Given;
 import moldau.client.net.Links;
@@ -280,6 +282,7 @@ final class NodeClients {
         for (String mechanism : mechanisms(listener)) {
             String module = "org.apache.kafka.common.security." + (mechanism.equals("PLAIN") ? "plain." : "scram.")
                     + Credentials.module(mechanism);
+            Credential held = node.heldPassword(listener.name(), mechanism, user, new Secret(password));
             ways.add(new CallerClients(() -> {
                 Map<String, String> connection = forCaller(to(listener, node), node, address);
                 if (connection == null) return null;
@@ -287,7 +290,7 @@ final class NodeClients {
                 connection.put("sasl.jaas.config",
                         new Jaas.Entry(module, Map.of("username", user, "password", password)).text());
                 return connection;
-            }, user));
+            }, user).withPassword(() -> held.standing() == Credential.Standing.VALID));
         }
         return ways;
     }

@@ -16,6 +16,7 @@ import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.SchemaImport;
+import moldau.registry.rest.ScreenedRegistry;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
 import moldau.server.audit.SchemaChanges;
@@ -50,14 +51,14 @@ final class NodeRegistry implements SchemaIds.Source {
     /// Returns a view of the registry with the permissions of this caller.
     synchronized Registry as(CallerClients caller) {
         if (registry == null) registry = new LocalRegistry(store(), schemas);
-        return registry.as(caller::admin);
+        return registry.as(caller::admin, caller.user());
     }
 
     /// Makes the caller's clients decode records with the external registry that the settings name, or else with this
-    /// one.
+    /// one. Either shows the caller only what the caller's ACLs allow.
     CallerClients serve(CallerClients caller) {
-        return caller.withSchemaCache(schemas)
-                .withRegistry(() -> foreign(node.settings(), toOthers).orElseGet(() -> as(caller)));
+        return caller.withSchemaCache(schemas).withRegistry(() -> foreign(node.settings(), toOthers)
+                .<Registry>map(remote -> new ScreenedRegistry(remote, caller::admin)).orElseGet(() -> as(caller)));
     }
 
     /// Validates the settings of external registries before the node starts.
@@ -72,7 +73,7 @@ final class NodeRegistry implements SchemaIds.Source {
     }
 
     /// Returns the external registry that the settings name, if any.
-    private static Optional<Registry> foreign(NodeSettings node, Web.Route route) {
+    private static Optional<RemoteRegistry> foreign(NodeSettings node, Web.Route route) {
         return node.settings().find(BrokerSettings.MOLDAU_CONSOLE_REGISTRY_URL).map(Secret::reveal)
                 .filter(url -> !url.isBlank()).map(url -> new RemoteRegistry(url, route));
     }

@@ -20,9 +20,11 @@ import moldau.status.BrokerVendor;
 ///
 /// It listens only on loopback, where the listener rejects foreign host names and cross-site write requests. Other
 /// users of the machine can reach loopback too, so a console that holds credentials serves only browsers that have
-/// opened its link, which contains a random key.
+/// opened its link, which contains a random key. The key is in the link's fragment, and never in a cookie, because a
+/// browser sends cookies to every port of a host.
 public final class StandaloneConsole implements AutoCloseable {
-    private static final String ENTRANCE = "/enter";
+    /// Our pages send the key in this header, and scripts as a bearer token.
+    private static final String KEY_HEADER = "X-Moldau-Key";
     /// The values of `Sec-Fetch-Site` for a request of our own pages, and for an address that the user has typed.
     private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
 
@@ -53,25 +55,19 @@ public final class StandaloneConsole implements AutoCloseable {
                 "isOtherKafka", BrokerVendor.isOtherKafka(cluster.quickAdmin()),
                 "commandOptions", setup.commandOptions, "scriptOptions", setup.scriptOptions));
         console = Console.start("127.0.0.1", setup.port, setup.mayMove,
-                new Routes().get(ENTRANCE, this::enter).get("/api/*", this::answer).post("/api/*", this::answer));
+                new Routes().get("/api/*", this::answer).post("/api/*", this::answer));
     }
 
     /// Returns the URL that the user opens in a browser, including the key if there is one.
     public String link() {
-        return console.address() + (key == null ? "" : ENTRANCE + "?key=" + key);
-    }
-
-    private void enter(Call call) throws IOException {
-        requireKey(call.query("key", null));
-        if (key != null) call.keep(cookieName(call), key);
-        call.lead("home");
+        return console.address() + (key == null ? "" : "/#key=" + key);
     }
 
     private void answer(Call call) throws Exception {
-        // A page on another port of this machine counts as the same site, so the browser sends the cookie for it.
+        // A page on another port of this machine counts as the same site, and must not use a console without a key.
         String site = call.header("Sec-Fetch-Site");
         if (site != null && !OWN_SITES.contains(site)) throw new Refusal(403, "cross-origin requests are not allowed");
-        requireKey(call.bearerToken() != null ? call.bearerToken() : call.cookie(cookieName(call)));
+        requireKey(call.bearerToken() != null ? call.bearerToken() : call.header(KEY_HEADER));
         if (mode == Mode.READ_ONLY && api.isChange(call)) {
             throw new Refusal(403, "This console was started with --read-only.");
         }
@@ -87,11 +83,6 @@ public final class StandaloneConsole implements AutoCloseable {
     private void requireKey(String given) {
         if (key == null || given != null && MessageDigest.isEqual(key.getBytes(UTF_8), given.getBytes(UTF_8))) return;
         throw new Refusal(403, "Open the link that moldau console printed when it started.");
-    }
-
-    /// Includes the port in the name, because browsers scope cookies by host only and several consoles may run at once.
-    private static String cookieName(Call call) {
-        return "moldau-console-" + call.port();
     }
 
     @Override

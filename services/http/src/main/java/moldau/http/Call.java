@@ -65,6 +65,7 @@ public final class Call {
     private Fields query;
     /// Null unless the caller has authenticated with a token.
     private BooleanSupplier hasExpired;
+    private BooleanSupplier passwordIsValid = () -> true;
 
     Call(Request request, Response response, ServiceContext context) {
         this.context = context;
@@ -82,6 +83,7 @@ public final class Call {
         this.endings = same.endings;
         this.audit = same.audit;
         this.hasExpired = same.hasExpired;
+        this.passwordIsValid = same.passwordIsValid;
         this.request = same.request;
         this.response = same.response;
         this.parts = parts;
@@ -121,6 +123,11 @@ public final class Call {
         hasExpired = tokenHasExpired;
     }
 
+    /// Says how to tell that the caller's password is no longer valid, which ends a request that is still running.
+    void lastsWhile(BooleanSupplier isValid) {
+        passwordIsValid = isValid;
+    }
+
     /// Whether the caller has authenticated with a token. The caller's next request may then reach another node.
     public boolean hasToken() {
         return hasExpired != null;
@@ -128,9 +135,10 @@ public final class Call {
 
     /// A request that can go on for long calls this as it goes.
     ///
-    /// @throws Refusal with 401 if the caller's token has expired
-    public void checkToken() {
+    /// @throws Refusal with 401 if the caller's token has expired, or the password is no longer valid
+    public void checkCredential() {
         if (hasTokenExpired()) throw new Refusal(401, "the token has expired");
+        if (!passwordIsValid.getAsBoolean()) throw new Refusal(401, "the password is no longer valid");
     }
 
     /// Runs an operation on a Kafka client that outlives requests. Retries if the client reports a leftover
@@ -404,7 +412,7 @@ public final class Call {
             content.write(new FilterOutputStream(out) {
                 @Override
                 public void write(byte[] bytes, int from, int count) throws IOException {
-                    checkToken();
+                    checkCredential();
                     out.write(bytes, from, count);
                 }
             });
@@ -499,7 +507,7 @@ public final class Call {
     public Events events() {
         // Without this header, nginx holds events back until its buffer is full.
         with("X-Accel-Buffering", "no");
-        return new Events(stream("text/event-stream"), this::hasTokenExpired);
+        return new Events(stream("text/event-stream"), () -> hasTokenExpired() || !passwordIsValid.getAsBoolean());
     }
 
     private org.eclipse.jetty.http.HttpFields.Mutable head(int status, String type) {

@@ -3,6 +3,7 @@ package moldau.http;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import moldau.client.Consumer;
@@ -36,6 +37,7 @@ public final class CallerClients implements AutoCloseable {
     /// Null to show the address that the clients use.
     private volatile Supplier<String> shownAddress;
     private volatile IntFunction<String> shownBrokers = _ -> null;
+    private volatile BooleanSupplier passwordIsValid = () -> true;
     private RegistryClient schemas;
     private ClusterAdmin admin;
     private ClusterAdmin quickAdmin;
@@ -71,6 +73,17 @@ public final class CallerClients implements AutoCloseable {
         shownAddress = address;
         shownBrokers = ofBrokers;
         return this;
+    }
+
+    /// Says how to find out whether the caller's password is still valid, without asking a broker.
+    public CallerClients withPassword(BooleanSupplier isValid) {
+        passwordIsValid = isValid;
+        return this;
+    }
+
+    /// It outlives these clients, and holds none of them.
+    BooleanSupplier passwordIsValid() {
+        return passwordIsValid;
     }
 
     /// Returns the caller's user name, or null without authentication.

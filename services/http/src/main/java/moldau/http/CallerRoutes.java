@@ -95,7 +95,12 @@ public final class CallerRoutes implements AutoCloseable {
         // outdated address.
         call.audit().brokersKnowCaller(() -> caller.address.equals(access.addresses().address(call))
                 && access.addresses().areKnownToBrokers());
-        caller.routes().answer(call);
+        try {
+            caller.routes().answer(call);
+        } catch (Refusal e) {
+            if (e.status() == 401 && !call.hasToken()) logins.refusedByBroker(call);
+            throw e;
+        }
     }
 
     /// @return null if the browser has not logged in

@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 
 /// A stream of server-sent events to one page. Not thread-safe. Sending blocks while the page does not read, and throws
-/// once the page is gone or its token has expired.
+/// once the page is gone or its credential has ended.
 public final class Events {
     private final OutputStream out;
-    private final BooleanSupplier hasTokenExpired;
+    private final BooleanSupplier hasCredentialEnded;
 
-    Events(OutputStream out, BooleanSupplier hasTokenExpired) {
+    Events(OutputStream out, BooleanSupplier hasCredentialEnded) {
         this.out = out;
-        this.hasTokenExpired = hasTokenExpired;
+        this.hasCredentialEnded = hasCredentialEnded;
     }
 
     /// @param kind what the page listens for
@@ -30,7 +30,7 @@ public final class Events {
     }
 
     private void write(String text) throws IOException {
-        if (hasTokenExpired.getAsBoolean()) throw new EOFException("the token has expired");
+        if (hasCredentialEnded.getAsBoolean()) throw new EOFException("the token or the password is no longer valid");
         out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 }

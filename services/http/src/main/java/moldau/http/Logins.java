@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.base.os.Periodic;
@@ -19,7 +20,8 @@ import moldau.http.TokenAccess.Claims;
 import moldau.http.oidc.TokenHandler.AccessToken;
 
 /// The callers of one listener, and their clients. A browser comes with a cookie, a program with a password or a bearer
-/// token, and an anonymous caller with only an address. Brokers decide whether a password is right.
+/// token, and an anonymous caller with only an address. Brokers decide whether a password is right, and a login ends
+/// as soon as its password is no longer valid.
 ///
 /// A login is small and its clients are not, so the clients of idle callers are closed while their logins stay. Each
 /// method that returns clients keeps them open until its request ends.
@@ -85,10 +87,11 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     ///
     /// @param address the host for which brokers authorize the caller's connections
     /// @param at creates this user's Kafka clients for a given caller address
-    public record Identity(Owner owner, String address, Function<String, CallerClients> at) {
+    /// @param isValid turns false when the user is removed, or gets another password
+    public record Identity(Owner owner, String address, Function<String, CallerClients> at, BooleanSupplier isValid) {
         /// A caller without a token.
-        Identity(String user, String address, Function<String, CallerClients> at) {
-            this(new Owner(user, Set.of(), null, null), address, at);
+        Identity(String user, String address, Function<String, CallerClients> at, BooleanSupplier isValid) {
+            this(new Owner(user, Set.of(), null, null), address, at, isValid);
         }
 
         public String user() {
@@ -110,6 +113,8 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         long provenNanos = System.nanoTime();
         long usedNanos = provenNanos;
         int requests;
+        /// Set once the password was found invalid. A browser's login does not come back if the password does.
+        boolean isRevoked;
         /// Both are null while the clients are closed.
         T clients;
         Charge charge;
@@ -124,6 +129,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         }
 
         boolean isTrusted() {
+            if (isRevoked) return false;
             long age = System.nanoTime() - provenNanos;
             if (hasCookie) return age < COOKIE_LIFE.toNanos() && !isIdleFor(COOKIE_IDLE);
             return identity.user().isEmpty() || age < TRUST.toNanos();
@@ -159,7 +165,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     public T ofAnybody(Call call) {
         if (access.anybody == null) throw unauthenticated();
         String address = access.addresses.sharedAddress(call);
-        return enter(call, "at " + address, new Identity("", address, access.anybody), false);
+        return enter(call, "at " + address, new Identity("", address, access.anybody, () -> true), false);
     }
 
     /// Authenticates the request's `Authorization` header, and returns that caller's clients.
@@ -212,7 +218,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         tokens.add(owner, token);
         String address = access.addresses.sharedAddress(call);
         var identity = new Identity(owner, address,
-                at -> access.tokens.of(owner, tokens.authentication(owner), at));
+                at -> access.tokens.of(owner, tokens.authentication(owner), at), () -> true);
         return enter(call, new TokenKey(owner, address), identity, false);
     }
 
@@ -301,13 +307,39 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     }
 
     /// @return null if the caller has to authenticate
-    private synchronized Identity trusted(String key) {
-        Login login = known.get(key);
-        return login != null && login.isTrusted() ? login.identity : null;
+    private Identity trusted(String key) {
+        Login login = find(key);
+        if (login == null) return null;
+        revokeIfInvalid(login);
+        synchronized (this) {
+            return login.isTrusted() ? login.identity : null;
+        }
+    }
+
+    private synchronized Login find(Object key) {
+        return known.get(key);
+    }
+
+    /// Called without the lock, because the check may hash the password.
+    private void revokeIfInvalid(Login login) {
+        if (!login.identity.isValid.getAsBoolean()) revoke(login);
+    }
+
+    private synchronized void revoke(Login login) {
+        login.isRevoked = true;
+    }
+
+    /// Ends a browser's login after a broker has refused its password. Only that shows the end of a password that a
+    /// plug-in checks.
+    void refusedByBroker(Call call) {
+        Login login = find(cookieKey(call));
+        if (login != null) revoke(login);
     }
 
     private synchronized void prove(Object key, Identity identity, boolean hasCookie) {
-        login(key, identity, hasCookie).provenNanos = System.nanoTime();
+        Login login = login(key, identity, hasCookie);
+        login.provenNanos = System.nanoTime();
+        login.isRevoked = false;
     }
 
     /// Returns the session for `key`, and creates it if needed. An existing one is never replaced, because requests may
@@ -324,6 +356,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
 
     private T enter(Call call, Object key, Identity identity, boolean hasCookie) {
         call.audit().caller(identity.user());
+        call.lastsWhile(identity.isValid);
         if (!call.charge().tryAdd(REQUEST_BYTES)) throw ServiceMemory.busy();
         try {
             synchronized (this) {
@@ -395,9 +428,15 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return closing.isEmpty() ? null : closing.removeLast();
     }
 
+    private synchronized List<Login> all() {
+        return List.copyOf(known.values());
+    }
+
     private void closeIdle() {
         tokens.forgetExpired();
+        all().forEach(this::revokeIfInvalid);
         synchronized (this) {
+            removeIdle(each -> each.isRevoked);
             removeIdle(each -> each.identity.owner.hasToken() && tokens.of(each.identity.owner) == null);
             removeIdle(each -> each.hasCookie ? !each.isTrusted() : each.isIdleFor(CLIENTS_IDLE));
             for (Login each : known.values()) if (each.isIdleFor(CLIENTS_IDLE)) closeClients(each);

@@ -66,7 +66,8 @@ final class PasswordCheck {
                 int mechanism = i;
                 if (!isLetIn(mechanisms.get(i))) continue;
                 return new Logins.Identity(given.user, address,
-                        at -> users.of(given.user, given.password, at).get(mechanism));
+                        at -> users.of(given.user, given.password, at).get(mechanism),
+                        mechanisms.get(i).passwordIsValid());
             }
             Thread.sleep(WRONG_MS);
             return null;

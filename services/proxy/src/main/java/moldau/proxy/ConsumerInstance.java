@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
@@ -41,6 +42,7 @@ final class ConsumerInstance {
     boolean isSubscribed;
 
     private final Map<String, String> settings;
+    private final BooleanSupplier passwordIsValid;
     /// Whether it takes the classic group protocol if the cluster or the group lacks the newer one.
     private final boolean mayFallBack;
     private final String group;
@@ -62,6 +64,7 @@ final class ConsumerInstance {
     ConsumerInstance(ProxyCall call, Members given, ProxyDialect usual, ReaderSlots slots) {
         group = call.http().part("group");
         address = call.address();
+        passwordIsValid = call.caller().isValid();
         dialect = given.has("enable.auto.commit") ? ProxyDialect.STRIMZI
                 : given.has("auto.commit.enable") ? ProxyDialect.CONFLUENT : usual;
         format = EmbeddedFormat.named(given.text("format", "binary"), ProxyError.INVALID_CONSUMER_SETTING);
@@ -156,10 +159,10 @@ final class ConsumerInstance {
         return isClosed;
     }
 
-    /// Returns whether the consumer's event loop has died. The client must then create a new instance, which resumes
-    /// from the last commit.
+    /// Returns whether the consumer's event loop has died, or its password is no longer valid. The client must then
+    /// create a new instance, which resumes from the last commit.
     boolean hasFailed() {
-        return reader.hasFailed();
+        return reader.hasFailed() || !passwordIsValid.getAsBoolean();
     }
 
     /// Gives back the memory of the records that were fetched ahead.

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Producer;
@@ -32,6 +33,7 @@ final class ProxyCaller implements Logins.Clients {
     private record Latest(RegisteredSchema schema, long atNanos) {}
 
     private final Logins.Owner owner;
+    private final BooleanSupplier isValid;
     private final CallerClients cluster;
     private final Function<String, CallerClients> atAddress;
     private final Map<String, Latest> latest = new ConcurrentHashMap<>();
@@ -43,6 +45,7 @@ final class ProxyCaller implements Logins.Clients {
 
     ProxyCaller(Logins.Identity identity) {
         this.owner = identity.owner();
+        this.isValid = identity.isValid();
         this.cluster = identity.at().apply(identity.address());
         this.atAddress = identity.at();
     }
@@ -55,6 +58,11 @@ final class ProxyCaller implements Logins.Clients {
     /// Returns the identity that owns this caller's consumer instances.
     Logins.Owner owner() {
         return owner;
+    }
+
+    /// As [Logins.Identity#isValid]. A consumer keeps it, because it outlives its caller's clients.
+    BooleanSupplier isValid() {
+        return isValid;
     }
 
     ClusterAdmin admin() {

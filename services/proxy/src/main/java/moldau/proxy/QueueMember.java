@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
@@ -37,6 +38,8 @@ final class QueueMember {
     }
 
     final Purpose purpose;
+    /// Of the password with which the member has logged in.
+    final BooleanSupplier isValid;
     private final ReaderSlots.Slot slot;
     private final Charge own;
     private final PackedJob.Packer packer;
@@ -47,6 +50,7 @@ final class QueueMember {
 
     QueueMember(ProxyCall call, Purpose purpose, ReaderSlots slots, Runnable beforeWait) {
         this.purpose = purpose;
+        this.isValid = call.caller().isValid();
         Map<String, String> settings = call.consumerSettings(Map.of("group.id", purpose.group,
                 "max.poll.records", "" + purpose.recordsMax, "share.acquire.mode", "record_limit",
                 "fetch.max.bytes", "1048576", "allow.auto.create.topics", "false"));

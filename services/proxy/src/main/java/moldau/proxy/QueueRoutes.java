@@ -233,7 +233,7 @@ final class QueueRoutes implements AutoCloseable {
     }
 
     void closeIdle() {
-        closeIf(each -> System.nanoTime() - each.untilNanos > 0);
+        closeIf(each -> System.nanoTime() - each.untilNanos > 0 || !each.member.isValid.getAsBoolean());
     }
 
     private void closeIf(Predicate<Parked> isDue) {

@@ -163,7 +163,7 @@ final class ReadRoutes {
         long beatNanos = System.nanoTime();
         boolean hasUnsent = false;
         while (!isClosed.getAsBoolean()) {
-            http.checkToken();
+            http.checkCredential();
             if (System.nanoTime() - beatNanos >= 0) {
                 // An id without data is no event for the page, but the browser resumes from it.
                 out.write(bytes("id: " + reading.cursor() + "\n\n"));

@@ -80,7 +80,7 @@ final class V3Produce {
                 }
                 if (isOver && out == null) throw new ProxyError(ProxyError.INVALID, "the body is empty");
                 if (isOver) break;
-                call.http().checkToken();
+                call.http().checkCredential();
                 if (frames.unfinishedBytes() == 0) objectBeganNanos = System.nanoTime();
                 ProxyCall.checkPace(objectBeganNanos);
                 call.charge().add((long) count * BodyLimits.COPIES);

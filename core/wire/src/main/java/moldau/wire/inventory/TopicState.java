@@ -7,7 +7,8 @@ import java.util.function.Function;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.mirror.TopicMirror;
 
-/// What mirrors, fences, restores and moves store among a topic's settings, and how that is kept from other tools.
+/// What mirrors, fences, restores, moves and queues store among a topic's settings, and how that is kept from other
+/// tools.
 ///
 /// Such a tool takes every entry whose source is the topic for a user's setting, and deletes, replaces or copies it.
 /// So the list of all settings gives the state as read-only defaults. Whoever names an entry can read and change it.
@@ -19,6 +20,8 @@ public final class TopicState {
     public static final String RESTORE_FROM = "moldau.restore.from";
     /// The setting with which a restore keeps old records. A tool that took it for a user's would delete it, and them.
     public static final String RETENTION_FROM = "moldau.retention.from.ms";
+    /// The topics of whose jobs a dead-letter topic has copies. Its readers need the permission to read those too.
+    public static final String LETTER_SOURCES = "moldau.dead.letter.sources";
     /// The entry that names the state in a list of all settings. It is never stored.
     public static final String LISTED = "moldau.managed.settings";
     /// Sources and types of a setting, as DescribeConfigs numbers them.
@@ -31,7 +34,7 @@ public final class TopicState {
     /// Whether all of this setting is state. A [ThrottleList] is shared with users.
     public static boolean has(String key) {
         return TopicMirror.isMirrorSetting(key) || key.equals(TopicMirror.MOVED_TO) || key.equals(RESTORE_FROM)
-                || key.equals(RETENTION_FROM);
+                || key.equals(RETENTION_FROM) || key.equals(LETTER_SOURCES);
     }
 
     /// Returns the list of all settings of a topic as users see it. A list that has this form already stays as it is.

@@ -40,7 +40,8 @@ public final class Access {
         this.policy = policy;
         this.subject = new AclSubject(request.principal().toString(), request.host(), request.principal().groups());
         this.request = request;
-        this.judge = widened(ofPlugin != null ? ofPlugin : policy.judge(image, subject));
+        this.judge = widened(ofPlugin != null ? new DeadLetterAuthorizer(ofPlugin, image)
+                : policy.judge(image, subject));
         this.logsAll = ofPlugin == null && Decisions.areAllLogged();
     }
 

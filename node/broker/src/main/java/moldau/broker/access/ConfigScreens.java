@@ -43,13 +43,18 @@ final class ConfigScreens {
     private static boolean mayAlter(Access access, byte type, String name, Stream<String> settings) {
         // A broker has them flushed for older brokers: see InternalFlushUpgrade.
         if (type == ConfigResource.TOPIC && InternalTopics.has(name) && access.isBrokerAtController()) return true;
-        return may(access, AclOperation.ALTER_CONFIGS, type, name)
-                && (type != ConfigResource.TOPIC || mayName(access, settings));
+        if (type != ConfigResource.TOPIC) return may(access, AclOperation.ALTER_CONFIGS, type, name);
+        List<String> meant = TopicState.withoutCopied(settings.toList(), key -> key, _ -> null);
+        if (meant.equals(List.of(TopicState.LETTER_SOURCES)) && access.isBrokerAtController()) return true;
+        // The owner of a dead-letter topic could otherwise read copies of the jobs of other people's topics.
+        return may(access, AclOperation.ALTER_CONFIGS, type, name) && mayName(access, meant.stream())
+                && (!meant.contains(TopicState.LETTER_SOURCES) || access.may(AclOperation.ALTER_CONFIGS));
     }
 
     /// Returns the message for a refused change of these settings.
     static String refusal(byte type, Stream<String> settings) {
-        return settings.filter(each -> type == ConfigResource.TOPIC && TopicMirror.isMirrorSetting(each)).findFirst()
+        return settings.filter(each -> type == ConfigResource.TOPIC)
+                .filter(each -> TopicMirror.isMirrorSetting(each) || each.equals(TopicState.LETTER_SOURCES)).findFirst()
                 .map(each -> "Changing " + each + " needs the permission AlterConfigs on the cluster too.")
                 .orElse(Errors.message(error(type)));
     }

@@ -44,12 +44,15 @@ public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer pl
     /// Returns the rule that decides, or null if a plug-in does.
     Verdict verdict(ClusterImage image, AclSubject subject, Decisions.Asked asked) {
         if (plugin != null) return null;
-        return new Authorizer(image.acls(), superUsers, isOpen)
-                .decide(subject, asked.operation(), asked.type(), asked.name());
+        var rules = new Authorizer(image.acls(), superUsers, isOpen);
+        Verdict own = rules.decide(subject, asked.operation(), asked.type(), asked.name());
+        String source = judge(image, subject).deniedSource(asked.operation(), asked.type(), asked.name());
+        if (!own.isAllowed() || source == null) return own;
+        return rules.decide(subject, asked.operation(), asked.type(), source);
     }
 
     /// Returns the judge that decides by the ACLs of this image.
-    RequestAuthorizer judge(ClusterImage image, AclSubject subject) {
-        return new ByRules(new Authorizer(image.acls(), superUsers, isOpen), subject);
+    DeadLetterAuthorizer judge(ClusterImage image, AclSubject subject) {
+        return new DeadLetterAuthorizer(new ByRules(new Authorizer(image.acls(), superUsers, isOpen), subject), image);
     }
 }

@@ -22,6 +22,7 @@ import moldau.broker.connection.Responder;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
+import moldau.wire.acl.AclOperation;
 import moldau.wire.message.Api;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.Response;
@@ -55,8 +56,11 @@ final class Guarded implements Handler {
         // The audit log needs each NodePass too, to tell a node's schema registry from a client that takes its name.
         boolean needsPasses = policy != null || audit.isOn();
         var guarded = new EnumMap<Api, Handler>(Api.class);
-        table.forEach((api, handler) -> guarded.put(api, policy == null || Rights.of(api) instanceof Rights.Right.None
-                ? handler : new Guarded(api, handler, policy, images, audit)));
+        table.forEach((api, plain) -> {
+            Handler handler = notingNodes(api, plain);
+            guarded.put(api, policy == null || Rights.of(api) instanceof Rights.Right.None
+                    ? handler : new Guarded(api, handler, policy, images, audit));
+        });
         guarded.computeIfPresent(Api.API_VERSIONS, (_, versions) -> (request, responder) -> {
             String pass = request.nodePass();
             if (pass != null && needsPasses) NodePass.apply(pass, images.apply(request.loop()), request.client());
@@ -64,6 +68,15 @@ final class Guarded implements Handler {
             versions.handle(request, responder);
         });
         return guarded;
+    }
+
+    /// Whoever is let through to the handler of an API that needs `ClusterAction` counts as a node.
+    private static Handler notingNodes(Api api, Handler handler) {
+        if (!Rights.of(api).equals(new Rights.Right.OfCluster(AclOperation.CLUSTER_ACTION))) return handler;
+        return (request, responder) -> {
+            request.client().servesCluster();
+            handler.handle(request, responder);
+        };
     }
 
     @Override

@@ -106,6 +106,8 @@ final class ShareFetches {
         var answer = new ShareFetchAnswer(image(request), request.listener().name());
         var both = new Gather<Boolean>(request, _ -> {
             ShareFetchResponse response = answer.fetched(lockMs(request, member));
+            if (hasJobs(response)) request.client().holdsJobsFor(response.acquisitionLockTimeoutMs());
+            else if (body.maxRecords() > 0) request.client().holdsNoJobs();
             observer.shareFetched(request, step.rotation() == null ? List.of() : step.rotation().topics(), response);
             responder.send(response::write);
         });
@@ -113,7 +115,7 @@ final class ShareFetches {
         acknowledge(request, member, acks, step, answer, () -> acknowledged.put(true));
         // The quota is checked before records are acquired, so that those it holds back stay available to other
         // members.
-        int allowed = Math.min(bytesMax, request.readBytesMax());
+        int allowed = request.client().takesJobs() ? Math.min(bytesMax, request.readBytesMax()) : 0;
         if (body.maxRecords() > 0 && body.maxBytes() > 0 && allowed > 0 && step.rotation() != null) {
             var wish = new ShareReading.Wish(
                     new Acquisition.Demand(member.id(), body.maxRecords(), body.shareAcquireMode() == RECORD_LIMIT,
@@ -204,6 +206,11 @@ final class ShareFetches {
                             objection -> slot.put(objection == null ? TAKEN : objection)));
         }
         gather.allAsked();
+    }
+
+    private static boolean hasJobs(ShareFetchResponse response) {
+        return response.responses().stream().flatMap(topic -> topic.partitions().stream())
+                .anyMatch(each -> !each.acquiredRecords().isEmpty());
     }
 
     private void release(Request request, ShareSessions.Member member, Set<SharePartitionKey> keys) {

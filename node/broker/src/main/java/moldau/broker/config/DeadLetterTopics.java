@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.state.access.Authorizer;
@@ -32,6 +33,23 @@ public record DeadLetterTopics(ConfigLayers layers, ClusterImage image) {
         return image.config(ConfigResource.topic(topic))
                 .get(TopicSettings.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.key()) instanceof String text
                 && Boolean.parseBoolean(text.strip());
+    }
+
+    /// The topics of whose jobs a topic has copies, apart from those of groups that have asked for copies.
+    public static List<String> sources(ClusterImage image, String topic) {
+        String listed = image.config(ConfigResource.topic(topic)).get(TopicSettings.MOLDAU_DEAD_LETTER_SOURCES.key());
+        return listed == null || listed.isBlank() ? List.of() : List.of(listed.strip().split("\\s*,\\s*"));
+    }
+
+    /// What [#sources] lacks before `topic` may get copies from `source`, which may itself hold dead letters.
+    public List<String> unlistedSources(String topic, String source) {
+        List<String> listed = sources(image, topic);
+        return Stream.concat(Stream.of(source), sources(image, source).stream())
+                .filter(each -> !listed.contains(each)).toList();
+    }
+
+    public boolean hasAuthorizer() {
+        return !layers.effective().get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty();
     }
 
     /// The topic of a group that names none: the prefix and the group's name. If no topic can have that name, or one

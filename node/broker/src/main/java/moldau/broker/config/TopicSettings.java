@@ -225,6 +225,10 @@ public final class TopicSettings {
     public static final Setting<String> MOLDAU_RESTORE_FROM =
             TABLE.add(ofString(TopicState.RESTORE_FROM, "").internal()
                     .note("Set by `moldau restore` while it fills the topic, which takes no other records meanwhile."));
+    public static final Setting<List<String>> MOLDAU_DEAD_LETTER_SOURCES =
+            TABLE.add(ofList(TopicState.LETTER_SOURCES).internal()
+                    .note("The topics whose jobs this dead-letter topic has copies of. Its readers need `Read` on "
+                            + "them too. Brokers add to it."));
     public static final Setting<Long> MOLDAU_RETENTION_FROM_MS =
             TABLE.add(ofLong(TopicState.RETENTION_FROM).atLeast(0).internal()
                     .note("A time in milliseconds since 1970. Retention takes older records to be of this time. "

@@ -15,6 +15,7 @@ import moldau.base.Network.Connection;
 import moldau.base.Task;
 import moldau.base.TurnEndTask;
 import moldau.base.fault.Malformed;
+import moldau.broker.connection.Credential.Standing;
 import moldau.wire.conversation.FrameReader;
 import moldau.wire.message.Api;
 
@@ -27,8 +28,8 @@ import moldau.wire.message.Api;
 /// A connection can move to another event loop. It then starts no request until all its responses have left, so each
 /// request is read, handled and answered on one loop.
 ///
-/// Beside its [Lifecycle], a connection has three independent state machines: [SaslSession], [Postponement] and
-/// [LoopMigration].
+/// Beside its [Lifecycle], a connection has four independent state machines: [SaslSession], [Postponement],
+/// [LoopMigration] and [Dismissal].
 public final class ClientConnection implements Connection.Events, Guard {
     /// Answers that may be owed at once: more than any client pipelines, few enough to bound memory.
     static final int OWED_MAX = 128;
@@ -50,6 +51,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     private final Mute mute = new Mute(task(this::unmuted));
     private final SaslSession session;
     private final Postponement postponement = new Postponement();
+    private final Dismissal dismissal = new Dismissal();
     private final TurnEndTask resumption = new TurnEndTask(task(this::resume));
     private Lifecycle lifecycle = Lifecycle.OPEN;
     private PartialRequest partialRequest = PartialRequest.NONE;
@@ -58,6 +60,9 @@ public final class ClientConnection implements Connection.Events, Guard {
     private Software software = Software.UNKNOWN;
     private boolean reconnectsAtOnce;
     private Principal principal = Principal.ANONYMOUS;
+    private Credential credential = Credential.EXTERNAL;
+    /// Whether the client has been allowed a request that only nodes make.
+    private boolean servesCluster;
     /// The size of the request that is being handled.
     private int requestBytes;
     private boolean heldBack;
@@ -149,6 +154,11 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     boolean isOfNode() {
         return isOfNode;
+    }
+
+    /// The client has been allowed a request that only nodes make.
+    public void servesCluster() {
+        servesCluster = true;
     }
 
     /// Counts the requests of this connection. A postponed request counts once.
@@ -288,13 +298,55 @@ public final class ClientConnection implements Connection.Events, Guard {
         return session.isAuthenticated();
     }
 
-    /// The client has logged in, and may ask for anything from now on: for `lifetimeMs`, or for ever if that is 0.
-    public void letIn(Principal principal, long lifetimeMs) {
+    /// The client has logged in, and may ask for anything while its credential stands.
+    ///
+    /// @param lifetimeMs when it has to log in again in any case; 0 for never
+    public void letIn(Principal principal, Credential credential, long lifetimeMs) {
         this.principal = principal;
+        this.credential = credential;
         all.counts().authenticated(this, true);
         if (lifetimeMs == 0) session.authenticatedPermanently();
         else session.authenticatedUntil(clock.nanosIn(lifetimeMs));
         frames.frameBytesMax(all.limits().frameBytesMax());
+    }
+
+    /// Begins a [Dismissal] if the credential was replaced. Nodes are spared, because they get a new password only by
+    /// their restart, and replication must go on until then.
+    ///
+    /// @return whether [#goOnDismissing] is due from now on
+    boolean isDismissed(long nowNanos) {
+        if (!dismissal.hasBegun() && !isOfNode && !servesCluster && credential.standing() == Standing.REPLACED) {
+            dismissal.begin(nowNanos);
+        }
+        return dismissal.hasBegun() && !isClosed();
+    }
+
+    void goOnDismissing(long nowNanos) {
+        boolean owesOthers = othersOwed > 0 || owed.isEmpty() && connection.unsentBytes() > 0;
+        var traffic = new Dismissal.Traffic(!owed.isEmpty(), owesOthers, nowNanos - lastActiveNanos);
+        if (dismissal.advance(nowNanos, traffic) != Dismissal.Phase.OVER) return;
+        all.refused(this, "the SCRAM credential of " + principal + " was stored anew, so the client must log in again");
+        close();
+    }
+
+    /// Whether a queue's worker may get more jobs on this connection.
+    public boolean takesJobs() {
+        return !dismissal.hasBegun();
+    }
+
+    /// A queue's worker has got jobs, which are locked for so long.
+    public void holdsJobsFor(long lockMs) {
+        dismissal.holdsJobsUntil(clock.nanosIn(lockMs));
+    }
+
+    /// A queue's worker has asked for more jobs, and got none.
+    public void holdsNoJobs() {
+        dismissal.holdsNoJobs();
+    }
+
+    private String goneCredential() {
+        return credential.standing() != Standing.GONE ? null
+                : "the password or delegation token of " + principal + " is no longer valid";
     }
 
     /// Answers late, so that guessing takes long, and closes the connection.
@@ -458,9 +510,10 @@ public final class ClientConnection implements Connection.Events, Guard {
         return lastActiveNanos;
     }
 
-    /// Why the connection should go, if nothing was heard or owed for too long; null while it may stay. Asked again
-    /// and again, which is how a client that reads slowly is noticed.
+    /// Why the connection should go, if its credential is gone, or nothing was heard or owed for too long; null while
+    /// it may stay. Asked again and again, which is how a client that reads slowly is noticed.
     String overdue(long nowNanos, Limits limits) {
+        if (goneCredential() instanceof String why) return why;
         long unsent = connection.unsentBytes();
         if (leaving.hasMoved(unsent)) lastActiveNanos = nowNanos;
         long silentNanos = nowNanos - lastActiveNanos;
@@ -590,6 +643,8 @@ public final class ClientConnection implements Connection.Events, Guard {
     private void dispatch(Request request, Responder responder) {
         if (session.intercepts(request.api())) {
             session.login().handle(request, responder);
+        } else if (goneCredential() instanceof String why) {
+            responder.close(why);
         } else if (session.expires() && clock.nowNanos() > session.expiryNanos()) {
             all.counts().expired(this);
             responder.close("the SASL session expired, and the client did not re-authenticate");
@@ -600,6 +655,8 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     private boolean mayStart(ByteBuffer frame) {
+        if (dismissal.hasBegun() && frame.remaining() >= Short.BYTES
+                && !dismissal.admits(frame.getShort(frame.position()))) return false;
         if (leaving.holdsRequestsBack(all.memory())) return false;
         if (owed.isEmpty()) return connection.unsentBytes() <= UNSENT_BYTES_MAX;
         return othersOwed == 0

@@ -19,6 +19,8 @@ import moldau.base.Network.Connection;
 public final class ClientConnections {
     private static final long SWEEP_NANOS = 1_000_000_000L;
     private static final long STARVED_RETRY_NANOS = 20_000_000L;
+    /// A client that is being dismissed gets no request served meanwhile, so it must not wait for the next sweep.
+    private static final long DISMISSAL_STEP_NANOS = 100_000_000L;
     /// In one sweep, an overloaded loop sends back one in so many of the connections that have moved to it.
     private static final int SENT_BACK_ONE_IN = 4;
 
@@ -43,6 +45,7 @@ public final class ClientConnections {
     private Containment containment;
     private ConnectionWatcher watcher = ConnectionWatcher.NONE;
     private boolean stopped;
+    private boolean isDismissing;
 
     /// @param admission where everybody is counted who comes in, and told from here who leaves
     /// @param refusals hears why we closed a connection: for the log
@@ -215,9 +218,18 @@ public final class ClientConnections {
                 each.close();
             }
         }
+        if (!isDismissing) dismiss();
         if (admission.isOverfull()) makeRoom();
         load.measure(now);
         if (neighbours.size() > 1) sendSomeBack(now);
+    }
+
+    private void dismiss() {
+        long now = clock.nowNanos();
+        List<ClientConnection> dismissed = open.stream().filter(each -> each.isDismissed(now)).toList();
+        for (ClientConnection each : dismissed) each.run(() -> each.goOnDismissing(now));
+        isDismissing = !dismissed.isEmpty();
+        if (isDismissing) loop.at(now + DISMISSAL_STEP_NANOS, this::dismiss);
     }
 
     /// Many busy clients of one partition would all move to its loop, and then share one core.

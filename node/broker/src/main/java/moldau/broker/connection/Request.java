@@ -213,6 +213,7 @@ public final class Request implements Requester {
     /// A replica asks, and no client: counted apart. Said before it is answered.
     public void byFollower(boolean is) {
         byFollower = is;
+        if (is) client.servesCluster();
     }
 
     public boolean byFollower() {

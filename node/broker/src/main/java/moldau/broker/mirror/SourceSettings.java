@@ -30,7 +30,7 @@ public final class SourceSettings {
     private static final List<String> IF_SET = List.of("compression.type", "compression.gzip.level",
             "compression.lz4.level", "compression.zstd.level", "segment.bytes", "segment.ms", "segment.jitter.ms",
             "min.cleanable.dirty.ratio", BEFORE, AFTER, "max.decompressed.message.bytes", "moldau.schema.required",
-            TopicState.RETENTION_FROM);
+            TopicState.RETENTION_FROM, TopicState.LETTER_SOURCES);
     private static final List<String> FOLLOWED = Stream.concat(ALWAYS.stream(), IF_SET.stream()).toList();
     /// These are copied when a topic is created, if this cluster has remote storage.
     private static final List<String> TIERED = List.of(

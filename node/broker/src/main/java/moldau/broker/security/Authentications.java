@@ -2,6 +2,7 @@ package moldau.broker.security;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,9 +11,11 @@ import moldau.base.World;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.Outcome;
 import moldau.base.fault.Malformed;
+import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.broker.audit.Actors;
 import moldau.broker.config.AccessSettings;
+import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
@@ -21,6 +24,7 @@ import moldau.broker.config.SecurityProtocol;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TokenSettings;
 import moldau.broker.connection.ClientConnection;
+import moldau.broker.connection.Credential;
 import moldau.broker.connection.ListenerAuthentication;
 import moldau.broker.connection.Principal;
 import moldau.broker.plugin.NodePlugins;
@@ -37,6 +41,7 @@ public final class Authentications {
     private final ScramUsers users;
     private final SuperUserNames superUsers;
     private final NodePlugins plugins;
+    private final Configs configs;
 
     /// @throws SettingsRefused if a listener's authentication settings cannot be used
     public Authentications(World world, NodeSettings node, NodePlugins plugins) {
@@ -44,7 +49,11 @@ public final class Authentications {
         users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
         superUsers = new SuperUserNames(node.settings(),
                 user -> users.has(user) || mechanisms.values().stream().anyMatch(each -> each.hasPassword(user)));
-        shared = new ListenerMechanisms.Shared(world, node.settings(), plugins, users, superUsers);
+        configs = new Configs(node);
+        var ofNodes = new HashSet<String>();
+        ofNodes.add(node.interBrokerListener());
+        node.controllerListeners().forEach(each -> ofNodes.add(each.name()));
+        shared = new ListenerMechanisms.Shared(world, node.settings(), ofNodes, plugins, users, superUsers);
         for (Listener each : node.listeners()) add(world, each, node.settings());
     }
 
@@ -190,8 +199,16 @@ public final class Authentications {
         return mechanisms.get(listener) instanceof ListenerMechanisms its ? its.tokens() : null;
     }
 
-    /// Applies new metadata, which holds the SCRAM credentials and delegation tokens. On any thread.
+    /// Returns the credential of a password with which a service of this node has logged in to a listener.
+    public Credential heldPassword(String listener, String mechanism, String user, Secret password) {
+        return mechanisms.get(listener) instanceof ListenerMechanisms its ? its.heldPassword(mechanism, user, password)
+                : () -> Credential.Standing.GONE;
+    }
+
+    /// Applies new metadata, which holds the SCRAM credentials, the delegation tokens and the dynamic JAAS entries. On
+    /// the controller's loop.
     public void image(ClusterImage image) {
         users.image(image);
+        for (ListenerMechanisms each : mechanisms.values()) each.follow(configs.layers(image).effective());
     }
 }

@@ -1,12 +1,14 @@
 package moldau.broker.security;
 
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.Kerberos;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.Secret;
+import moldau.broker.connection.Credential;
 import moldau.broker.connection.Principal;
 import moldau.broker.plugin.LoginUndecided;
 import moldau.state.cluster.Scram;
@@ -48,10 +50,10 @@ interface Exchange {
         ///
         /// @param lifetimeMs how long the credentials stay valid, or 0 for no limit
         /// @param negotiated a plug-in's properties of the login, for a principal builder
-        record Proved(byte[] bytes, Principal principal, long lifetimeMs, Map<String, Object> negotiated)
-                implements Result {
-            Proved(byte[] bytes, Principal principal) {
-                this(bytes, principal, 0, Map.of());
+        record Proved(byte[] bytes, Principal principal, Credential credential, long lifetimeMs,
+                Map<String, Object> negotiated) implements Result {
+            Proved(byte[] bytes, Principal principal, Credential credential) {
+                this(bytes, principal, credential, 0, Map.of());
             }
         }
 
@@ -68,11 +70,14 @@ interface Exchange {
     /// PLAIN (RFC 4616): `authzid NUL user NUL password`.
     final class Plain implements Exchange {
         private final BiPredicate<String, Secret> passwords;
+        private final BiFunction<String, Secret, Credential> credentials;
         private String user = "";
 
         /// @param passwords tells whether a user has this password
-        Plain(BiPredicate<String, Secret> passwords) {
+        /// @param credentials gives the credential of a user and a password that was right
+        Plain(BiPredicate<String, Secret> passwords, BiFunction<String, Secret, Credential> credentials) {
             this.passwords = passwords;
+            this.credentials = credentials;
         }
 
         @Override
@@ -92,9 +97,11 @@ interface Exchange {
                 return new Result.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
+            var password = new Secret(parts[2]);
+            var principal = new Principal("User", user, false);
             // Applications recognize a wrong password by this text.
-            return passwords.test(user, new Secret(parts[2]))
-                    ? new Result.Proved(new byte[0], new Principal("User", parts[1], false))
+            return passwords.test(user, password)
+                    ? new Result.Proved(new byte[0], principal, credentials.apply(user, password))
                     : new Result.Refused("Authentication failed: Invalid username or password");
         }
     }
@@ -150,7 +157,8 @@ interface Exchange {
                 return new Result.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
-            return new Result.Proved(new byte[0], good.principal(), good.lifetimeMs(), good.negotiated());
+            return new Result.Proved(
+                    new byte[0], good.principal(), Credential.EXTERNAL, good.lifetimeMs(), good.negotiated());
         }
     }
 
@@ -181,7 +189,7 @@ interface Exchange {
                 return new Result.Refused("Authentication failed: no rule in sasl.kerberos.principal.to.local.rules"
                         + " matches " + talk.peer());
             }
-            return new Result.Proved(answer, new Principal("User", name, false));
+            return new Result.Proved(answer, new Principal("User", name, false), Credential.EXTERNAL);
         }
     }
 
@@ -189,6 +197,9 @@ interface Exchange {
     interface Users {
         /// @return a fake credential for an unknown user, so that clients cannot find out which users exist
         Scram of(ScramMechanism mechanism, String user);
+
+        /// Returns the credential of a login that was checked against `proved`.
+        Credential credential(ScramMechanism mechanism, String user, Scram proved);
 
         /// Returns an unpredictable nonce.
         String nonce();
@@ -201,7 +212,7 @@ interface Exchange {
     ///
     /// @param scram a credential whose password is the token's HMAC
     /// @param owner the user whom the token authenticates
-    record TokenCredential(Scram scram, String owner, long lifetimeMs) {}
+    record TokenCredential(Scram scram, String owner, long lifetimeMs, Credential credential) {}
 
     /// SCRAM (RFC 5802). The password never comes here.
     final class ByScram implements Exchange {
@@ -270,9 +281,12 @@ interface Exchange {
             boolean isProved = mechanism.isProof(ScramText.bytes(parts, "p"), known.storedKey(), all);
             if (!isOurs || !isProved) return refused();
             String signature = "v=" + ScramText.base64(mechanism.signature(known.serverKey(), all));
-            return token == null ? new Result.Proved(ScramText.utf8(signature), new Principal("User", user, false))
-                    : new Result.Proved(ScramText.utf8(signature), new Principal("User", token.owner(), true),
-                            token.lifetimeMs(), Map.of());
+            if (token != null) {
+                return new Result.Proved(ScramText.utf8(signature), new Principal("User", token.owner(), true),
+                        token.credential(), token.lifetimeMs(), Map.of());
+            }
+            return new Result.Proved(ScramText.utf8(signature), new Principal("User", user, false),
+                    users.credential(mechanism, user, known));
         }
 
         private Result refused() {

@@ -1,5 +1,6 @@
 package moldau.broker.security;
 
+import moldau.broker.connection.Credential;
 import moldau.broker.plugin.LoginHandler;
 import moldau.state.cluster.Scram;
 import moldau.wire.ScramMechanism;
@@ -11,6 +12,11 @@ record PluginScramUsers(LoginHandler handler, ScramUsers builtIn) implements Exc
         Scram known = handler.credential(user);
         boolean isUsable = known != null && known.iterations() >= ScramMechanism.ITERATIONS_MIN;
         return isUsable ? known : builtIn.decoyCredential(mechanism, user);
+    }
+
+    @Override
+    public Credential credential(ScramMechanism mechanism, String user, Scram proved) {
+        return Credential.EXTERNAL;
     }
 
     @Override

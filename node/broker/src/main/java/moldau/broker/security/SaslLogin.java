@@ -144,7 +144,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
                 exchange = null;
                 isBare = false;
                 ended(proved.principal().toString(), Outcome.SUCCESS);
-                client.letIn(proved.principal(), lifetimeMs(proved));
+                client.letIn(proved.principal(), proved.credential(), lifetimeMs(proved));
                 client.sendBare(proved.bytes());
             }
             case Exchange.Result.Refused(String why) -> hangUp(why);
@@ -175,7 +175,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
             Exchange.Result said = step.get();
             if (!(said instanceof Exchange.Result.Proved proved)) return said;
             return new Exchange.Result.Proved(
-                    proved.bytes(), naming.apply(mechanism, proved), proved.lifetimeMs(), Map.of());
+                    proved.bytes(), naming.apply(mechanism, proved), proved.credential(), proved.lifetimeMs(), Map.of());
         } catch (LoginUndecided later) {
             return new Exchange.Result.Undecided(later.getMessage());
         } catch (Malformed nonsense) {
@@ -202,7 +202,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
         }
         long lifetimeMs = lifetimeMs(proved);
         ended(proved.principal().toString(), Outcome.SUCCESS);
-        client.letIn(proved.principal(), lifetimeMs);
+        client.letIn(proved.principal(), proved.credential(), lifetimeMs);
         responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(proved.bytes())
                 .withSessionLifetimeMs(lifetimeMs)::write);
     }

@@ -2,12 +2,17 @@ package moldau.broker.security;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.base.Clock;
 import moldau.base.Random;
+import moldau.base.settings.Secret;
+import moldau.broker.connection.Credential;
+import moldau.broker.connection.Credential.Standing;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.DelegationToken;
 import moldau.state.cluster.Scram;
+import moldau.state.cluster.Scrams;
 import moldau.state.cluster.TokenRules;
 import moldau.state.cluster.Tokens;
 import moldau.wire.ScramMechanism;
@@ -42,14 +47,42 @@ final class ScramUsers implements Exchange.Users {
 
     /// Whether the user has a password of any mechanism.
     boolean has(String user) {
-        return Arrays.stream(ScramMechanism.values())
-                .anyMatch(mechanism -> image.scrams().get(new Scram.Key(mechanism.code(), user)) != null);
+        return Scrams.hasUser(image, user);
     }
 
     @Override
     public Scram of(ScramMechanism mechanism, String user) {
         Scram known = image.scrams().get(new Scram.Key(mechanism.code(), user));
         return known != null ? known : decoyCredential(mechanism, user);
+    }
+
+    @Override
+    public Credential credential(ScramMechanism mechanism, String user, Scram proved) {
+        var key = new Scram.Key(mechanism.code(), user);
+        return () -> {
+            Scram stored = image.scrams().get(key);
+            return stored == null ? Standing.GONE : stored.equals(proved) ? Standing.VALID : Standing.REPLACED;
+        };
+    }
+
+    /// With the password at hand, a new salt can be told from a new password. That takes one hashing for each change.
+    Credential heldPassword(ScramMechanism mechanism, String user, Secret password) {
+        var key = new Scram.Key(mechanism.code(), user);
+        return new Credential() {
+            private Scram compared;
+            private boolean isRight;
+
+            @Override
+            public synchronized Standing standing() {
+                Scram stored = image.scrams().get(key);
+                if (!Objects.equals(stored, compared)) {
+                    compared = stored;
+                    isRight = stored != null
+                            && mechanism.isPassword(password, stored.salt(), stored.iterations(), stored.storedKey());
+                }
+                return isRight ? Standing.VALID : Standing.GONE;
+            }
+        };
     }
 
     /// A credential for an unknown user, so that nobody can tell which users there are.
@@ -74,7 +107,12 @@ final class ScramUsers implements Exchange.Users {
             return new Scram(salt, mechanism.storedKey(salted), mechanism.serverKey(salted),
                     ScramMechanism.ITERATIONS_MIN);
         });
-        return new Exchange.TokenCredential(scram, Tokens.name(token.owner()), leftMs);
+        return new Exchange.TokenCredential(scram, Tokens.name(token.owner()), leftMs, () -> standing(id));
+    }
+
+    private Standing standing(String tokenId) {
+        return image.tokens().get(tokenId) instanceof DelegationToken token && token.expirationMs() > clock.wallMs()
+                ? Standing.VALID : Standing.GONE;
     }
 
     @Override

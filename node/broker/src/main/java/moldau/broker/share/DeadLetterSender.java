@@ -1,7 +1,9 @@
 package moldau.broker.share;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import moldau.base.Guard;
@@ -21,14 +23,18 @@ import moldau.broker.partition.Shards;
 import moldau.broker.partition.Waiter;
 import moldau.log.Appended;
 import moldau.log.Origin;
+import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.TopicImage;
 import moldau.state.share.StateBatch;
 import moldau.wire.Errors;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
 import moldau.wire.conversation.BatchWrite;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.message.ProduceResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +51,9 @@ public final class DeadLetterSender implements Component {
     private static final int TIMEOUT_MS = 20_000;
     private static final int CREATE_VERSION = 7;
     private static final int PRODUCE_VERSION = 12;
+    private static final byte APPEND = 2;
+    /// How long a controller that has refused to list the source of copies is not asked again.
+    private static final long UNLISTED_PAUSE_MS = 60_000;
 
     private final Shard shard;
     private final Shards shards;
@@ -52,6 +61,8 @@ public final class DeadLetterSender implements Component {
     private final Brokers brokers;
     private final ControllerChannel controller;
     private final Seldom troubles;
+    /// When the controller last refused to list a source, by the dead-letter topic.
+    private final Map<String, Long> refusedListingsMs = new HashMap<>();
     private boolean isStopped;
 
     /// @param sent gets the offset up to which the records of `dead` are finished
@@ -105,11 +116,36 @@ public final class DeadLetterSender implements Component {
             parcel.sent.accept(parcel.dead.getLast().last());
         } else if (!obstacle.isEmpty()) {
             refused(parcel, name, obstacle);
-        } else if (shard.image().topic(name) instanceof TopicImage topic) {
-            produce(parcel, topic, configs.of(name, shard.image()).rules().batchBytesMax());
-        } else {
+        } else if (!(shard.image().topic(name) instanceof TopicImage topic)) {
             create(parcel, name);
+        } else if (isListingDue(parcel, name)) {
+            listSources(parcel, name);
+        } else {
+            produce(parcel, topic, configs.of(name, shard.image()).rules().batchBytesMax());
         }
+    }
+
+    /// A cluster without an authorizer lists the sources too, because it may get one while it has the copies.
+    private boolean isListingDue(Parcel parcel, String topic) {
+        refusedListingsMs.values().removeIf(atMs -> shard.clock().nowMs() - atMs > UNLISTED_PAUSE_MS);
+        return parcel.terms.letters().copying() == ShareGroupConfigs.Copying.WITHOUT_NEW_READERS
+                && !refusedListingsMs.containsKey(topic)
+                && !topics().unlistedSources(topic, parcel.sourceTopic()).isEmpty()
+                && !topics().hasNewReaders(topic, parcel.sourceTopic());
+    }
+
+    /// Stores where the copies come from before the first is written, so that no later ACL shows them to others.
+    private void listSources(Parcel parcel, String topic) {
+        var change = new IncrementalAlterConfigsRequest.Config(TopicState.LETTER_SOURCES, APPEND,
+                String.join(",", topics().unlistedSources(topic, parcel.sourceTopic())));
+        var request = IncrementalAlterConfigsRequest.DEFAULT.withResources(
+                List.of(new IncrementalAlterConfigsRequest.Resource(ConfigResource.TOPIC, topic, List.of(change))));
+        controller.ask(request, request.api().versionMax(), shard.loop(), parcel.guard.callback(response -> {
+            short error = response instanceof IncrementalAlterConfigsResponse it && !it.responses().isEmpty()
+                    ? it.responses().getFirst().errorCode() : Errors.REQUEST_TIMED_OUT;
+            if (error != Errors.NONE && !Errors.retriable(error)) refusedListingsMs.put(topic, shard.clock().nowMs());
+            again(parcel, PAUSE_MS);
+        }));
     }
 
     private void create(Parcel parcel, String name) {
@@ -167,12 +203,15 @@ public final class DeadLetterSender implements Component {
         if (copying != ShareGroupConfigs.Copying.WITHOUT_NEW_READERS) {
             return copying == ShareGroupConfigs.Copying.ALWAYS;
         }
-        if (!topics().hasNewReaders(topic, parcel.sourceTopic())) return true;
+        boolean hasNewReaders = topics().hasNewReaders(topic, parcel.sourceTopic());
+        boolean isListed = topics().unlistedSources(topic, parcel.sourceTopic()).isEmpty();
+        if (!hasNewReaders && (isListed || !topics().hasAuthorizer())) return true;
         if (troubles.isDue("withholds " + topic)) {
             LOG.warn("Dead letters of share group {} only name their records, because readers of {} may lack the"
-                    + " permission to read {}. Replay them before its retention ends, or set the group's"
+                    + " permission to read {}{}. Replay them before its retention ends, or set the group's"
                     + " errors.deadletterqueue.copy.record.enable", Printable.escape(parcel.group), topic,
-                    parcel.sourceTopic());
+                    parcel.sourceTopic(),
+                    hasNewReaders ? "" : " later, and the controller refuses to store " + TopicState.LETTER_SOURCES);
         }
         return false;
     }

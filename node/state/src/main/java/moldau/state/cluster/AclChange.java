@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import moldau.state.Decision;
 import moldau.wire.Errors;
@@ -19,7 +20,8 @@ import moldau.wire.message.DeleteAclsResponse;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.RemoveAccessControlEntryRecord;
 
-/// Handles CreateAcls and DeleteAcls (KIP-140). Creating an ACL that exists succeeds without writing a record.
+/// Handles CreateAcls and DeleteAcls (KIP-140). Creating an ACL that exists succeeds without writing a record, unless it
+/// is one of the [LeftAcls].
 final class AclChange {
     /// The most ACL changes per request. As in Kafka, they must fit into one batch of the metadata log, so that they
     /// are atomic.
@@ -35,13 +37,19 @@ final class AclChange {
         var records = new ArrayList<MetadataRecord>();
         var results = new ArrayList<CreateAclsResponse.Creation>();
         var added = new HashSet<Acl>();
+        Map<Acl, Uuid> left = null;
         for (var each : request.creations()) {
             Problem problem = check(each);
             results.add(new CreateAclsResponse.Creation(problem.code(), problem.message()));
             if (!problem.isNone()) continue;
             var acl = new Acl(each.resourceType(), each.resourceName(), each.resourcePatternType(),
                     each.principal(), each.host(), each.operation(), each.permissionType());
-            if (scene.image().acls().has(acl) || !added.add(acl)) continue;
+            if (!added.add(acl)) continue;
+            if (scene.image().acls().has(acl)) {
+                if (left == null) left = LeftAcls.of(scene.image().acls());
+                if (!left.containsKey(acl)) continue;
+                records.add(RemoveAccessControlEntryRecord.DEFAULT.withId(left.get(acl)));
+            }
             records.add(SecurityRecords.record(newId(), acl));
         }
         if (records.size() > CHANGES_MAX) {

@@ -3,19 +3,30 @@ package moldau.state.cluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
+import moldau.wire.acl.PrincipalName;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
 import moldau.wire.message.AlterUserScramCredentialsResponse;
 import moldau.wire.record.MetadataRecord;
+import moldau.wire.record.RemoveDelegationTokenRecord;
 import moldau.wire.record.RemoveUserScramCredentialRecord;
 
 /// AlterUserScramCredentials (KIP-554). The client sends the salted password; what is kept are the
 /// keys derived from it (RFC 5802 §3), from which the password cannot be had.
+///
+/// A user who loses the last credential is removed. The user's delegation tokens end, and the ACLs become [LeftAcls].
 final class ScramChange {
+    private static final String AUTHORIZER = "authorizer.class.name";
+
     private final Scene scene;
     private final List<MetadataRecord> records = new ArrayList<>();
+    /// How many [LeftAcls] each principal has. Null until it is needed, because it takes a look at all ACLs.
+    private Map<String, Long> leftAcls;
 
     ScramChange(Scene scene) {
         this.scene = scene;
@@ -40,11 +51,33 @@ final class ScramChange {
         for (var each : request.upsertions()) {
             if (byUser.get(each.name()).isNone()) records.add(record(each));
         }
+        records.addAll(0, ofRemovedUsers(request));
         var results = new ArrayList<AlterUserScramCredentialsResponse.User>();
         byUser.forEach((user, problem) -> results.add(new AlterUserScramCredentialsResponse.User(
                 user, problem.code(), problem.message())));
         var response = AlterUserScramCredentialsResponse.DEFAULT.withResults(results);
-        return records.isEmpty() ? Decision.answer(response) : Decision.of(records, response);
+        return records.isEmpty() ? Decision.answer(response) : Batches.cut(Decision.of(records, response));
+    }
+
+    /// These come before the credentials' own records, so that a removal that is cut short can be repeated.
+    private List<MetadataRecord> ofRemovedUsers(AlterUserScramCredentialsRequest request) {
+        if (request.deletions().isEmpty()) return List.of();
+        ClusterImage after = scene.after(records).image();
+        Set<String> removed = request.deletions().stream().map(each -> each.name())
+                .filter(user -> Scrams.hasUser(scene.image(), user) && !Scrams.hasUser(after, user))
+                .map(ScramChange::principal).collect(Collectors.toSet());
+        var ending = new ArrayList<>(LeftAcls.mark(after.acls(), removed));
+        after.tokens().each((id, token) -> {
+            // Whoever has requested a token for another user has its secret.
+            if (removed.contains(token.owner()) || removed.contains(token.requester())) {
+                ending.add(RemoveDelegationTokenRecord.DEFAULT.withTokenId(id));
+            }
+        });
+        return ending;
+    }
+
+    private static String principal(String user) {
+        return new PrincipalName(PrincipalName.USER, user).toString();
     }
 
     /// One mistake refuses all that is asked for a user.
@@ -77,9 +110,24 @@ final class ScramChange {
         if (upsertion.saltedPassword().length == 0 && !hasKeys(upsertion)) return unacceptable("No password");
         // Apache Kafka's integration tests match on this text.
         if (upsertion.iterations() > ScramMechanism.ITERATIONS_MAX) return unacceptable("Too many iterations");
-        return scene.image().metadataVersion() >= Features.METADATA_3_5_IV2 ? Problem.NONE
+        return scene.image().metadataVersion() >= Features.METADATA_3_5_IV2 ? checkName(upsertion.name())
                 : new Problem(Errors.UNSUPPORTED_VERSION,
                         "SCRAM needs a newer metadata.version. Upgrade that feature first.");
+    }
+
+    /// Without an authorizer, ACLs give nothing, and no request could delete them.
+    private Problem checkName(String user) {
+        boolean hasAuthorizer = scene.brokerConfig(AUTHORIZER) instanceof String name && !name.isBlank();
+        if (!hasAuthorizer || Scrams.hasUser(scene.image(), user)) return Problem.NONE;
+        if (leftAcls == null) {
+            leftAcls = LeftAcls.of(scene.image().acls()).keySet().stream()
+                    .collect(Collectors.groupingBy(Acl::principal, Collectors.counting()));
+        }
+        long count = leftAcls.getOrDefault(principal(user), 0L);
+        return count == 0 ? Problem.NONE : new Problem(Errors.POLICY_VIOLATION, "A removed user of this name has left "
+                + count + (count == 1 ? " ACL" : " ACLs") + ", which the new user would inherit. First delete the allow"
+                + " ACLs of " + principal(user) + ", or create them again to keep them. moldau user add does that with"
+                + " --delete-acls or --keep-acls.");
     }
 
     /// A restore has no password, only the keys that a cluster stored.

@@ -4,13 +4,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import moldau.wire.Errors;
+import moldau.wire.ScramMechanism;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 
 /// DescribeUserScramCredentials: which mechanisms a user has. Only a backup asks for the keys. A read of the image.
 public final class Scrams {
     private Scrams() {
+    }
+
+    /// Whether the user has a credential of any mechanism.
+    public static boolean hasUser(ClusterImage image, String user) {
+        return Stream.of(ScramMechanism.values())
+                .anyMatch(mechanism -> image.scrams().has(new Scram.Key(mechanism.code(), user)));
     }
 
     public static DescribeUserScramCredentialsResponse describe(

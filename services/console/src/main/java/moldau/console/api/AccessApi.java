@@ -17,8 +17,8 @@ import moldau.base.settings.Secret;
 import moldau.client.Refused;
 import moldau.client.engine.admin.AclRow;
 import moldau.client.engine.admin.AdminAcls;
-import moldau.client.engine.admin.AdminUsers;
 import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.UserAccount;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
@@ -35,8 +35,6 @@ import moldau.wire.acl.ResourceType;
 
 /// The API for SCRAM users and ACLs. An ACL, called a rule here, has the fields of `moldau acl ls -o json`.
 final class AccessApi {
-    /// The SCRAM iteration count of a new user, the same as in `moldau user add`.
-    private static final int ITERATIONS = 8_192;
     /// Values that are valid only in ACL filters. They are refused, because deleting an ACL with such a value would
     /// delete other ACLs too.
     private static final Set<String> VAGUE = Set.of("unknown", "any", "match");
@@ -78,29 +76,28 @@ final class AccessApi {
         return Map.of("users", users, "rules", rules, "obeyed", areObeyed);
     }
 
-    /// Creates a user or changes its password. The password is replaced in all of the user's SCRAM mechanisms, because
-    /// the old one would otherwise stay valid.
+    /// Creates a user or changes its password.
     private void setUser(Call call) throws IOException {
         JsonBody given = JsonBody.of(call.body());
         String name = given.text("name");
         call.audit().changes(Activity.UPDATE, new Resource("user", name));
         var password = new Secret(given.text("password"));
-        AdminUsers users = cluster.admin().users();
-        Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
-        if (known != null && !given.flag("replace")) throw new Refusal(409, "user " + name + " already exists");
-        (known == null ? Map.of(ScramMechanism.SHA_512, ITERATIONS) : known)
-                .forEach((mechanism, iterations) -> users.set(name, mechanism, iterations, password));
+        var user = new UserAccount(cluster.admin(), name);
+        if (user.exists() && !given.flag("replace")) throw new Refusal(409, "user " + name + " already exists");
+        user.setPassword(password, false);
         SmallAnswer.send(call, Map.of());
     }
 
     private void removeUser(Call call) throws IOException {
         String name = JsonBody.of(call.body()).text("name");
         call.audit().changes(Activity.DELETE, new Resource("user", name));
-        AdminUsers users = cluster.admin().users();
-        Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
-        if (known == null) throw new Refusal(404, "user " + name + " does not exist");
-        for (ScramMechanism each : known.keySet()) users.remove(name, each);
-        SmallAnswer.send(call, Map.of());
+        var user = new UserAccount(cluster.admin(), name);
+        if (!user.exists()) throw new Refusal(404, "user " + name + " does not exist");
+        List<AclRow> acls = user.allowAcls();
+        boolean keepsAcls = !acls.isEmpty() && !user.areAclsSafeToDelete();
+        user.removeCredentials();
+        if (!keepsAcls) user.deleteAcls(acls);
+        SmallAnswer.send(call, keepsAcls ? Map.of("keptAcls", acls.size()) : Map.of());
     }
 
     private void grant(Call call) throws IOException {

@@ -102,7 +102,7 @@ public final class RegistryRoutes {
                 String body = hasBody ? text(call.body()) : "";
                 RestResponse response = registry.ask(new RestRequest(call.method(), call.target(), call::header, body));
                 // Brokers close a connection whose token has expired, which is no failure of the registry.
-                if (response.status() >= 500) call.checkToken();
+                if (response.status() >= 500) call.checkCredential();
                 send(call, response);
             } finally {
                 room.release(share);

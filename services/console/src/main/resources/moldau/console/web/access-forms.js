@@ -206,7 +206,7 @@ export function setPassword(known, users, done) {
           h(
             'div.loss',
             {},
-            h('p', {}, 'Clients that use the old password can no longer connect.'),
+            h('p', {}, 'Connections and console logins that use the old password end within seconds.'),
           ),
       ],
       risky: !!known,
@@ -228,18 +228,18 @@ export function setPassword(known, users, done) {
 export const removeUser = (name, rules, me, done) =>
   confirm({
     title: `Remove ${name}?`,
-    lead: 'This user can no longer authenticate. Open connections stay open.',
+    lead: 'The user loses the password, and with it all connections, console logins and delegation tokens.',
     shows: [
-      rules > 0 &&
-        h(
-          'p.soft',
-          {},
-          `${counted(rules, 'ACL remains', 'ACLs remain')} for any user with this name.`,
-        ),
+      rules > 0 && h('p.soft', {}, 'The allow ACLs of this user are deleted too. Deny ACLs remain.'),
       yours(`User:${name}`, me),
     ],
     shell: moldau('user rm', name),
     act: 'Remove',
     done,
-    run: () => post('/api/users/delete', { name }).then(() => `User ${name} was removed`),
+    run: () =>
+      post('/api/users/delete', { name }).then(({ keptAcls }) =>
+        keptAcls
+          ? `User ${name} was removed. ${counted(keptAcls, 'ACL remains', 'ACLs remain')}, because a resource without ACLs may be open to everybody here.`
+          : `User ${name} was removed`,
+      ),
   });

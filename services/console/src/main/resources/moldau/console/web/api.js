@@ -1,5 +1,6 @@
 import { answered, failed } from './connection.js';
 import { askToLogIn, isLoggingOut } from './identity.js';
+import { keyHeaders } from './link-key.js';
 import { unpressed } from './press.js';
 
 /** A node that hangs is as good as gone. */
@@ -39,7 +40,7 @@ function renew() {
 }
 
 const reach = (path, options) =>
-  fetch(path, options).catch((cause) => {
+  fetch(path, { ...options, headers: { ...options?.headers, ...keyHeaders() } }).catch((cause) => {
     throw new Error('The node is not responding', { cause });
   });
 

@@ -3,8 +3,9 @@
    on. When that page is hidden or left, the next one opens a new stream, and the feeds are added to that one.
 
    With single sign-on, each request may reach another node, which would not know the stream. Each feed then has a
-   stream of its own. */
+   stream of its own. So it has with the key of `moldau console`, which `EventSource` cannot send. */
 import { RETRY_MS, post, posting, request } from './api.js';
+import { hasKey } from './link-key.js';
 
 const NAME = 'moldau-stream';
 /** The HTTP status for a stream that has ended. Feeds ignore it, because the page that owns the stream reconnects. */
@@ -78,10 +79,11 @@ function carry(signal) {
     };
   };
   [isCarrier, stream] = [true, null];
-  connect();
+  if (hasKey()) tell({ type: 'stream', id: APART });
+  else connect();
   return aborted(signal).then(() => {
     clearTimeout(retry);
-    source.close();
+    source?.close();
   });
 }
 

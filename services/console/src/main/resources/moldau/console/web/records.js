@@ -5,6 +5,7 @@ import { moldau } from './commands.js';
 import { answered, failed } from './connection.js';
 import { virtual } from './table.js';
 import { RETRY_MS, download, get, post } from './api.js';
+import { hasKey } from './link-key.js';
 import { params, remember } from './address.js';
 import { say, state } from './talk.js';
 import { follow, onReturn } from './feeds.js';
@@ -180,7 +181,7 @@ export function records(info) {
       exportGaps = next === null ? [] : ['The export has only the records of this list, and not the older ones.'];
       const whole = address(positions());
       e.currentTarget.setAttribute('href', whole);
-      if (whole.length > URL_CHARS_MAX) {
+      if (whole.length > URL_CHARS_MAX || hasKey()) {
         e.preventDefault();
         say('The download starts when all records have been read', 8000);
         download(address({}), positions()).catch(failure);

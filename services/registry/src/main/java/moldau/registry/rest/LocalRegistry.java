@@ -25,6 +25,7 @@ public final class LocalRegistry implements Registry {
 
     private final SchemaStore store;
     private final SchemaCache cache;
+    private final ShownFiles shown = new ShownFiles();
 
     public LocalRegistry(SchemaStore store) {
         this(store, new SchemaCache());
@@ -52,8 +53,10 @@ public final class LocalRegistry implements Registry {
     }
 
     /// Returns a view of this registry that authorizes each request by the ACLs of `caller`.
-    public Registry as(Supplier<ClusterAdmin> caller) {
-        return request -> ask(request, new SubjectRights(caller));
+    ///
+    /// @param user the caller's name; null without authentication
+    public Registry as(Supplier<ClusterAdmin> caller, String user) {
+        return request -> ask(request, new SubjectRights(caller, user, shown));
     }
 
     private RestResponse ask(RestRequest request, SubjectRights rights) {

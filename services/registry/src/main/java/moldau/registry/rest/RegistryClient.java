@@ -58,7 +58,11 @@ public final class RegistryClient {
 
     /// The registry's URL, with placeholders for its credentials; empty for the cluster's built-in registry.
     public Optional<String> shownUrl() {
-        return registry instanceof RemoteRegistry remote ? Optional.of(remote.shownUrl()) : Optional.empty();
+        return switch (registry) {
+            case RemoteRegistry remote -> Optional.of(remote.shownUrl());
+            case ScreenedRegistry screened -> Optional.of(screened.remote().shownUrl());
+            default -> Optional.empty();
+        };
     }
 
     /// The latest version of each subject.

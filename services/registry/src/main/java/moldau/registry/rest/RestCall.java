@@ -204,7 +204,7 @@ final class RestCall {
     Candidate candidate(String subject, SchemaDefinition sent, boolean normalize) {
         // The caller needs access to each reference, because whoever may read a schema may also read its references.
         for (SchemaDefinition.Use each : sent.references()) {
-            rights.checkUse(subjects(), SubjectNames.in(SubjectNames.context(subject), each.subject()));
+            rights.checkReference(subjects(), SubjectNames.in(SubjectNames.context(subject), each.subject()));
         }
         String client = String.valueOf(request.headers().apply("Confluent-Client-Version"));
         return new Candidate(subjects(), cache, subject, sent, normalize, client.startsWith("javascript/"));

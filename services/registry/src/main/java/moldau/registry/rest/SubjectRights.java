@@ -30,8 +30,8 @@ import moldau.wire.message.MetadataResponse;
 /// subjects, and those on `orders` to `orders-key` and `orders-value`.
 ///
 /// Serializers register each file that a `.proto` file imports under its path, which names no topic. A caller who may
-/// write to any topic may create such a subject and refer to it, and may add versions while only the caller's own
-/// schemas refer to it.
+/// write to any topic may create such a subject, and may add versions while only the caller's own schemas refer to it.
+/// A reference makes a file readable, so only a caller who has sent the file's text may refer to it.
 final class SubjectRights {
     private static final Pattern OF_TOPIC = Pattern.compile("([\\w.-]{1,249})-(key|value)");
     private static final Pattern OF_IMPORT = Pattern.compile("[^:]+\\.proto");
@@ -39,15 +39,25 @@ final class SubjectRights {
     /// The caller's admin client. It is null if `_schemas` is accessed with the caller's own credentials, so that the
     /// brokers authorize it.
     private final Supplier<ClusterAdmin> caller;
+    private final String user;
+    private final ShownFiles shown;
     /// The caller's authorized operations on each topic, as a bit field.
     private final Map<String, Integer> operations = new HashMap<>();
     private boolean knowsAllTopics;
 
     SubjectRights(Supplier<ClusterAdmin> caller) {
-        this.caller = caller;
+        this(caller, "", new ShownFiles());
     }
 
-    private void learn(Collection<String> subjects) {
+    /// @param user the caller's name in `shown`
+    SubjectRights(Supplier<ClusterAdmin> caller, String user, ShownFiles shown) {
+        this.caller = caller;
+        this.user = user;
+        this.shown = shown;
+    }
+
+    /// Asks about the topics of all these subjects in one request.
+    void learn(Collection<String> subjects) {
         List<String> topics = Stream.concat(Stream.of(SchemaStore.TOPIC),
                         subjects.stream().map(SubjectRights::topic))
                 .filter(each -> each != null && !operations.containsKey(each)).distinct().toList();
@@ -86,7 +96,8 @@ final class SubjectRights {
         return (operations.getOrDefault(topic, 0) & 1 << operation.code()) != 0;
     }
 
-    private boolean uses(String subject) {
+    /// Whether an ACL lets the caller read the subject.
+    boolean uses(String subject) {
         return may(subject, AclOperation.READ, AclOperation.READ) || mayRegister(subject);
     }
 
@@ -116,9 +127,9 @@ final class SubjectRights {
         var left = new ArrayDeque<>(referring.stream().filter(each -> uses(each.subject())).toList());
         var referred = new HashSet<String>();
         while (!left.isEmpty()) {
-            SubjectVersion user = left.poll();
-            for (SchemaDefinition.Use each : user.definition().references()) {
-                String subject = SubjectNames.in(user.context(), each.subject());
+            SubjectVersion version = left.poll();
+            for (SchemaDefinition.Use each : version.definition().references()) {
+                String subject = SubjectNames.in(version.context(), each.subject());
                 if (referred.add(subject)) left.addAll(subjects.versions(subject, true));
             }
         }
@@ -131,9 +142,19 @@ final class SubjectRights {
         }
     }
 
-    /// Checks that the caller may look up a schema whose text it already has in this subject, or refer to the subject.
+    /// Checks that the caller may look up a schema whose text it already has in this subject.
     void checkUse(Subjects subjects, String subject) {
         if (!OF_IMPORT.matcher(subject).matches() || uses(subject) || !writesSomeTopic()) checkRead(subjects, subject);
+    }
+
+    /// The caller has sent a text that is a version of this subject.
+    void hasShown(String subject) {
+        if (caller != null && OF_IMPORT.matcher(subject).matches()) shown.add(user, subject);
+    }
+
+    /// Checks that a schema of the caller may refer to the subject.
+    void checkReference(Subjects subjects, String subject) {
+        if (!shown.has(user, subject)) checkRead(subjects, subject);
     }
 
     private boolean writesSomeTopic() {

@@ -172,6 +172,7 @@ final class SubjectsApi {
         JsonFields body = call.body();
         SubjectVersion version = call.register(call.subjectOfSent(call.path.get(1)), sent(body), call.flag(NORMALIZE),
                 chosen(body, "id"), chosen(body, "version"));
+        call.rights.hasShown(version.subject());
         return PlainJson.object("id", version.id(), "version", version.version(), "guid", version.guid());
     }
 
@@ -187,6 +188,7 @@ final class SubjectsApi {
                 .lookUp(call.flag(DELETED));
         if (found == null) throw new RegistryError(RegistryError.NO_SCHEMA,
                 "the schema was not found in subject '" + subject + "'");
+        call.rights.hasShown(subject);
         return json(call, found);
     }
 

@@ -55,6 +55,7 @@ final class TopicTunings {
                 never("moldau.mirror*", "the mirrors of the shape mirroring set them"),
                 never("moldau.leader.epoch.min", "the mirrors of the shape mirroring set it"),
                 never("moldau.restore.from", "only moldau restore sets it, and no simulated client restores"),
+                never("moldau.dead.letter.sources", "brokers set it when they write dead letters"),
                 never("moldau.retention.from.ms", "only moldau restore sets it, and no simulated client restores"),
                 never("moldau.schema.required", "a simulated node has no registry"),
                 never("moldau.remote.compact", TIER_STAYS),

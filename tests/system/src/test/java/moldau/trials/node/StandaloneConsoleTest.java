@@ -72,10 +72,10 @@ class StandaloneConsoleTest {
                 var console = console(clients, Mode.READ_WRITE)) {
             var stranger = new ConsoleCaller(console.link());
             stranger.get(403, "/api/topics");
-            stranger.get(403, "/enter?key=wrong");
+            stranger.with("X-Moldau-Key", "wrong").get(403, "/api/topics");
             stranger.with("Authorization", "Bearer wrong").post(403, "/api/topics", "{'name':'foreign'}");
-            ConsoleCaller owner = stranger.with("Cookie", stranger.get(303, "/enter?" + stranger.console().getQuery())
-                    .replaceAll("(?s).*Set-Cookie: ([^;]*).*", "$1"));
+            ConsoleCaller owner = stranger.with("X-Moldau-Key", stranger.console().getFragment().replace("key=", ""));
+            assertFalse(owner.get(200, "/").contains("Set-Cookie"));
 
             owner.with("Host", "rebound.test").get(403, "/api/topics");
             owner.with("Sec-Fetch-Site", "same-site").get(403, "/api/topics");

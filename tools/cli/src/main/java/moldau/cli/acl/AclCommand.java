@@ -17,6 +17,8 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Refused;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.state.access.AclSubject;
 import moldau.state.access.Authorizer;
@@ -30,6 +32,7 @@ import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
+import moldau.wire.inventory.TopicState;
 
 /// `moldau acl ls|grant|revoke|explain`: manages ACLs, which are written like a sentence: `alice read topic orders`.
 public final class AclCommand {
@@ -141,10 +144,31 @@ public final class AclCommand {
                         ResourceType.of(each.resourceType()), each.resourceName());
                 mayAll &= verdict.isAllowed();
                 terminal.out().println((verdict.isAllowed() ? "yes: " : "no: ") + why(verdict));
+                for (String jobs : verdict.isAllowed() ? letterSources(cluster.admin(), each) : List.<String>of()) {
+                    Verdict ofJobs = authorizer.decide(subject, AclOperation.READ, ResourceType.TOPIC, jobs);
+                    mayAll &= ofJobs.isAllowed();
+                    if (ofJobs.isAllowed()) continue;
+                    terminal.out().println("no: it has dead letters of topic " + jobs + ", and there " + why(ofJobs));
+                }
             }
             if (!given.has("--member-of")) noteGroups(terminal, authorizer.acls(), asked.getFirst());
             return mayAll ? Exit.OK : Exit.DENIED;
         });
+    }
+
+    /// Reading dead letters also needs the permission to read these topics. They are unknown to whoever may not
+    /// describe the topic's settings.
+    private static List<String> letterSources(ClusterAdmin admin, Acl asked) {
+        if (asked.operation() != AclOperation.READ.code() || asked.resourceType() != ResourceType.TOPIC.code()) {
+            return List.of();
+        }
+        try {
+            return admin.configs().of(AdminConfigs.TOPIC, asked.resourceName(), List.of(TopicState.LETTER_SOURCES))
+                    .stream().filter(each -> each.value() != null && !each.value().isBlank())
+                    .flatMap(each -> Stream.of(each.value().split(","))).toList();
+        } catch (Refused _) {
+            return List.of();
+        }
     }
 
     /// Warns if the resource has ACLs for user groups. Only a user's token lists the user's groups, so a verdict

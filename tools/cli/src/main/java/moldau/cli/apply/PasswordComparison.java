@@ -1,6 +1,5 @@
 package moldau.cli.apply;
 
-import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -45,9 +44,8 @@ final class PasswordComparison {
 
     private static Result byKey(ClusterState.User credential, ScramMechanism mechanism, Secret password) {
         Base64.Decoder base64 = Base64.getDecoder();
-        byte[] salted = mechanism.salted(password.reveal(), base64.decode(credential.salt()), credential.iterations());
-        return MessageDigest.isEqual(mechanism.storedKey(salted), base64.decode(credential.storedKey()))
-                ? Result.SAME : Result.DIFFERENT;
+        return mechanism.isPassword(password, base64.decode(credential.salt()), credential.iterations(),
+                base64.decode(credential.storedKey())) ? Result.SAME : Result.DIFFERENT;
     }
 
     /// Tests the password by logging in as the user, because Apache Kafka does not return stored SCRAM keys. This works

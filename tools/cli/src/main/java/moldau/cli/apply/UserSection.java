@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
-import moldau.cli.user.UserCommand;
+import moldau.client.engine.admin.UserAccount;
 import moldau.wire.ScramMechanism;
 
 /// The section `users`: SCRAM credentials.
@@ -48,7 +48,7 @@ final class UserSection implements FileSection {
             at.withKeys(names).entries().forEach((name, iterations) -> mechanisms.put(ScramMechanism.of(name),
                     iterations.integer(ScramMechanism.ITERATIONS_MIN, ScramMechanism.ITERATIONS_MAX)));
         } else {
-            at.oneOrMore().forEach(it -> mechanisms.put(ScramMechanism.of(it.oneOf(names)), UserCommand.ITERATIONS));
+            at.oneOrMore().forEach(it -> mechanisms.put(ScramMechanism.of(it.oneOf(names)), UserAccount.ITERATIONS));
         }
         if (mechanisms.isEmpty()) throw at.problem("a user needs at least one mechanism");
         return mechanisms;
@@ -69,7 +69,7 @@ final class UserSection implements FileSection {
         users.forEach((name, user) -> {
             Map<ScramMechanism, Integer> now = existing.getOrDefault(name, Map.of());
             Map<ScramMechanism, Integer> wanted = user.mechanisms != null ? user.mechanisms
-                    : now.isEmpty() ? Map.of(ScramMechanism.SHA_512, UserCommand.ITERATIONS) : now;
+                    : now.isEmpty() ? Map.of(ScramMechanism.SHA_512, UserAccount.ITERATIONS) : now;
             wanted.forEach((mechanism, iterations) ->
                     upsertion(listed, passwords, user, mechanism, now.get(mechanism), iterations).ifPresent(plan::add));
             now.keySet().stream().filter(each -> !wanted.containsKey(each))

@@ -18,12 +18,14 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.engine.admin.AclRow;
+import moldau.client.engine.admin.UserAccount;
 import moldau.wire.ScramMechanism;
 
 /// `moldau user add|ls|rm`: manages the SCRAM credentials of users.
 public final class UserCommand {
-    /// The SCRAM iteration count. It is twice Kafka's minimum, which makes a stolen credential harder to crack.
-    public static final int ITERATIONS = 8_192;
+    private static final String KEEP_ACLS = "--keep-acls";
+    private static final String DELETE_ACLS = "--delete-acls";
 
     private UserCommand() {}
 
@@ -44,18 +46,26 @@ public final class UserCommand {
                         "read the password from the first line of this file (default: a random password)")
                 .value("--out", "file",
                         "write a properties file for the user's Java clients, and files for librdkafka and KafkaJS"
-                                + " beside it"), words);
+                                + " beside it")
+                .flag(KEEP_ACLS, "give a new user the ACLs that a removed user of this name has left")
+                .flag(DELETE_ACLS, "delete the allow ACLs for this name before a new user gets it"), words);
         if (given == null) return Exit.OK;
+        given.exclude(KEEP_ACLS, DELETE_ACLS);
         String name = given.onlyWord("the name of a user");
         String password = given.has("--password-file")
                 ? SecretFile.firstLine(given.get("--password-file", ""), "a password")
                 : NewUser.randomPassword();
         return Session.run(terminal, given, null, cluster -> {
-            cluster.admin().users().set(name, ScramMechanism.SHA_512, ITERATIONS, new Secret(password));
+            var user = new UserAccount(cluster.admin(), name);
+            if (!user.exists() && given.has(KEEP_ACLS)) user.adoptAcls(user.allowAcls());
+            if (!user.exists() && given.has(DELETE_ACLS)) user.deleteAcls(user.allowAcls());
+            // These are asked first, because the password may be the one that this command has logged in with.
+            boolean needsAcls = Rules.areObeyed(cluster.admin());
+            List<String> brokers = !given.has("--out") ? List.of() : cluster.admin().nodes().metadata().brokers()
+                    .stream().map(each -> new Endpoint(each.host(), each.port()).toString()).toList();
+            user.setPassword(new Secret(password), true);
             if (given.has("--out")) {
-                var files = new ClientFiles(Path.of(given.get("--out", "")), cluster.settings())
-                        .withBrokers(cluster.admin().nodes().metadata().brokers().stream()
-                                .map(each -> new Endpoint(each.host(), each.port()).toString()).toList());
+                var files = new ClientFiles(Path.of(given.get("--out", "")), cluster.settings()).withBrokers(brokers);
                 files.write(name, password);
                 terminal.out().println("user " + name + " can authenticate with " + given.get("--out", ""));
                 terminal.out().println("librdkafka takes " + files.forLibrdkafka() + ", and KafkaJS takes "
@@ -65,7 +75,7 @@ public final class UserCommand {
             } else {
                 terminal.out().println("user " + name + ", password " + password + " (not shown again)");
             }
-            if (Rules.areObeyed(cluster.admin())) {
+            if (needsAcls) {
                 terminal.out().println("give " + name + " permissions with ACLs, for example: moldau acl grant " + name
                         + " read write topic orders");
             }
@@ -93,6 +103,7 @@ public final class UserCommand {
 
     private static int remove(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau user rm NAME [--yes]")
+                .flag(KEEP_ACLS, "keep the user's ACLs, for a client of that name with a certificate or a token")
                 .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a user");
@@ -100,18 +111,28 @@ public final class UserCommand {
     }
 
     private static int remove(Terminal terminal, Arguments given, ClusterClients cluster, String name) {
-        Map<ScramMechanism, Integer> known = cluster.admin().users().describe(List.of(name)).get(name);
-        if (known == null) {
+        var user = new UserAccount(cluster.admin(), name);
+        if (!user.exists()) {
             throw Failure.of(Exit.NOT_FOUND, "M-2026 NO_SUCH_USER", "user '" + name + "' has no SCRAM credentials")
                     .hint("list the users", "moldau user ls");
         }
-        if (!Session.isConfirmed(terminal, given,
-                "User " + name + " will no longer be able to authenticate with a password. Open connections, console"
-                        + " logins and delegation tokens go on working, so revoke the user's ACLs too.")) {
+        List<AclRow> acls = user.allowAcls();
+        boolean deletesAcls = !acls.isEmpty() && !given.has(KEEP_ACLS) && user.areAclsSafeToDelete();
+        String counted = acls.size() + (acls.size() == 1 ? " allow ACL" : " allow ACLs");
+        if (!Session.isConfirmed(terminal, given, "User " + name + " will lose the password, and with it all"
+                + " connections, console logins and delegation tokens."
+                + (deletesAcls ? " The user's " + counted + " will be deleted." : ""))) {
             return Exit.FAILED;
         }
-        for (ScramMechanism each : known.keySet()) cluster.admin().users().remove(name, each);
+        user.removeCredentials();
         terminal.out().println("deleted user " + name);
+        if (deletesAcls) {
+            user.deleteAcls(acls);
+            terminal.out().println("deleted " + counted);
+        } else if (!acls.isEmpty()) {
+            terminal.out().println("kept " + counted + (given.has(KEEP_ACLS) ? ""
+                    : ", because a resource without ACLs may be open to everybody here"));
+        }
         return Exit.OK;
     }
 }

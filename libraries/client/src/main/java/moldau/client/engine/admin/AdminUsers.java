@@ -50,6 +50,11 @@ public final class AdminUsers {
         return credentials(List.of(), true);
     }
 
+    /// As [#withKeys()], for one user.
+    List<DescribeUserScramCredentialsResponse.Credential> withKeys(String user) {
+        return credentials(List.of(user), true).stream().flatMap(each -> each.credentialInfos().stream()).toList();
+    }
+
     private List<DescribeUserScramCredentialsResponse.User> credentials(List<String> users, boolean withKeys) {
         // Null means all users too, but Apache Kafka never answers it to a caller who is not authorized.
         var request = new DescribeUserScramCredentialsRequest(

@@ -1,0 +1,20 @@
+package moldau.broker.connection;
+
+/// The password or delegation token by which somebody has logged in. Whatever that login has opened keeps asking for
+/// its standing, and ends with it. On any thread.
+@FunctionalInterface
+public interface Credential {
+    /// A credential that is kept elsewhere, such as at an identity provider. Only the session's lifetime ends it.
+    Credential EXTERNAL = () -> Standing.VALID;
+
+    enum Standing {
+        VALID,
+        /// Other SCRAM keys are stored now. They may be those of the same password with a new salt, and only another
+        /// login can tell.
+        REPLACED,
+        /// Nobody can log in with it any more.
+        GONE
+    }
+
+    Standing standing();
+}
