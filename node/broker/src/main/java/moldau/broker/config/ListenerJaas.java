@@ -43,14 +43,10 @@ public record ListenerJaas(String listener, String mechanism, Jaas.Entry entry, 
         return entry;
     }
 
-    /// The setting that can hold the entry.
-    public String key() {
-        return ("listener.name." + listener + "." + mechanism).toLowerCase(Locale.ROOT) + KEY;
-    }
-
     /// What to tell an operator who has given no entry.
     public String missing() {
-        return key() + " is missing: it must " + switch (mechanism) {
+        String key = ("listener.name." + listener + "." + mechanism).toLowerCase(Locale.ROOT) + KEY;
+        return key + " is missing: it must " + switch (mechanism) {
             case Credentials.GSSAPI -> "name this node's keytab";
             case Credentials.OAUTHBEARER -> "name the " + Credentials.module(mechanism);
             default -> "list the users and their passwords";

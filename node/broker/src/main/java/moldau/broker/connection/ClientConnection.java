@@ -60,7 +60,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     private Software software = Software.UNKNOWN;
     private boolean reconnectsAtOnce;
     private Principal principal = Principal.ANONYMOUS;
-    private Credential credential = Credential.EXTERNAL;
+    private Credential credential = Credential.LASTING;
     /// Whether the client has been allowed a request that only nodes make.
     private boolean servesCluster;
     /// The size of the request that is being handled.

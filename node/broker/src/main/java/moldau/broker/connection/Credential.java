@@ -4,8 +4,9 @@ package moldau.broker.connection;
 /// its standing, and ends with it. On any thread.
 @FunctionalInterface
 public interface Credential {
-    /// A credential that is kept elsewhere, such as at an identity provider. Only the session's lifetime ends it.
-    Credential EXTERNAL = () -> Standing.VALID;
+    /// A credential that only the session's lifetime ends. It is kept elsewhere, such as at an identity provider, or in
+    /// a JAAS entry, which cannot change while its listener is open.
+    Credential LASTING = () -> Standing.VALID;
 
     enum Standing {
         VALID,

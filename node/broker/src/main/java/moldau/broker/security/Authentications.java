@@ -2,7 +2,6 @@ package moldau.broker.security;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +14,6 @@ import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.broker.audit.Actors;
 import moldau.broker.config.AccessSettings;
-import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
@@ -41,7 +39,6 @@ public final class Authentications {
     private final ScramUsers users;
     private final SuperUserNames superUsers;
     private final NodePlugins plugins;
-    private final Configs configs;
 
     /// @throws SettingsRefused if a listener's authentication settings cannot be used
     public Authentications(World world, NodeSettings node, NodePlugins plugins) {
@@ -49,11 +46,7 @@ public final class Authentications {
         users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
         superUsers = new SuperUserNames(node.settings(),
                 user -> users.has(user) || mechanisms.values().stream().anyMatch(each -> each.hasPassword(user)));
-        configs = new Configs(node);
-        var ofNodes = new HashSet<String>();
-        ofNodes.add(node.interBrokerListener());
-        node.controllerListeners().forEach(each -> ofNodes.add(each.name()));
-        shared = new ListenerMechanisms.Shared(world, node.settings(), ofNodes, plugins, users, superUsers);
+        shared = new ListenerMechanisms.Shared(world, node.settings(), plugins, users, superUsers);
         for (Listener each : node.listeners()) add(world, each, node.settings());
     }
 
@@ -205,10 +198,8 @@ public final class Authentications {
                 : () -> Credential.Standing.GONE;
     }
 
-    /// Applies new metadata, which holds the SCRAM credentials, the delegation tokens and the dynamic JAAS entries. On
-    /// the controller's loop.
+    /// Applies new metadata, which holds the SCRAM credentials and delegation tokens. On any thread.
     public void image(ClusterImage image) {
         users.image(image);
-        for (ListenerMechanisms each : mechanisms.values()) each.follow(configs.layers(image).effective());
     }
 }

@@ -1,7 +1,6 @@
 package moldau.broker.security;
 
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -70,14 +69,11 @@ interface Exchange {
     /// PLAIN (RFC 4616): `authzid NUL user NUL password`.
     final class Plain implements Exchange {
         private final BiPredicate<String, Secret> passwords;
-        private final BiFunction<String, Secret, Credential> credentials;
         private String user = "";
 
         /// @param passwords tells whether a user has this password
-        /// @param credentials gives the credential of a user and a password that was right
-        Plain(BiPredicate<String, Secret> passwords, BiFunction<String, Secret, Credential> credentials) {
+        Plain(BiPredicate<String, Secret> passwords) {
             this.passwords = passwords;
-            this.credentials = credentials;
         }
 
         @Override
@@ -97,11 +93,9 @@ interface Exchange {
                 return new Result.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
-            var password = new Secret(parts[2]);
-            var principal = new Principal("User", user, false);
             // Applications recognize a wrong password by this text.
-            return passwords.test(user, password)
-                    ? new Result.Proved(new byte[0], principal, credentials.apply(user, password))
+            return passwords.test(user, new Secret(parts[2]))
+                    ? new Result.Proved(new byte[0], new Principal("User", parts[1], false), Credential.LASTING)
                     : new Result.Refused("Authentication failed: Invalid username or password");
         }
     }
@@ -158,7 +152,7 @@ interface Exchange {
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             return new Result.Proved(
-                    new byte[0], good.principal(), Credential.EXTERNAL, good.lifetimeMs(), good.negotiated());
+                    new byte[0], good.principal(), Credential.LASTING, good.lifetimeMs(), good.negotiated());
         }
     }
 
@@ -189,7 +183,7 @@ interface Exchange {
                 return new Result.Refused("Authentication failed: no rule in sasl.kerberos.principal.to.local.rules"
                         + " matches " + talk.peer());
             }
-            return new Result.Proved(answer, new Principal("User", name, false), Credential.EXTERNAL);
+            return new Result.Proved(answer, new Principal("User", name, false), Credential.LASTING);
         }
     }
 

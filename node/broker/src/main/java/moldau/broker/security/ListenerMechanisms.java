@@ -1,10 +1,10 @@
 package moldau.broker.security;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import moldau.base.Kerberos;
 import moldau.base.World;
@@ -30,21 +30,21 @@ import org.slf4j.LoggerFactory;
 final class ListenerMechanisms {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerMechanisms.class);
     private static final String PLAIN = "PLAIN";
+    /// Begins a JAAS option that names a user and holds a password.
+    private static final String USER = "user_";
+    private static final Secret DUMMY_PASSWORD = new Secret("");
 
     /// What all listeners of a node share.
     ///
     /// @param inFile the settings that the node was started with
-    /// @param ofNodes the listeners to which other nodes connect
-    record Shared(World world, Settings inFile, Set<String> ofNodes, NodePlugins plugins, ScramUsers users,
-            SuperUserNames superUsers) {}
+    record Shared(World world, Settings inFile, NodePlugins plugins, ScramUsers users, SuperUserNames superUsers) {}
 
     /// @param isPlugin whether a plug-in takes part, so that no step may run on an event loop
     record Offer(Supplier<Exchange> exchanges, LoginThreads threads, boolean isPlugin) {}
 
     private final Shared node;
     private final Map<String, Offer> offers = new LinkedHashMap<>();
-    /// Null unless the node checks the passwords of PLAIN by itself.
-    private PlainUsers plain;
+    private final Map<String, Secret> passwords = new HashMap<>();
     /// Null without OAUTHBEARER.
     private TokenCheck tokens;
     /// Null unless the node checks tokens by itself.
@@ -99,9 +99,7 @@ final class ListenerMechanisms {
     }
 
     private Supplier<Exchange> ofPlugin(ListenerJaas jaas, Settings its, LoginHandler handler) {
-        if (jaas.mechanism().equals(PLAIN)) {
-            return () -> new Exchange.Plain(handler::accepts, (_, _) -> Credential.EXTERNAL);
-        }
+        if (jaas.mechanism().equals(PLAIN)) return () -> new Exchange.Plain(handler::accepts);
         if (ScramMechanism.of(jaas.mechanism()) instanceof ScramMechanism scram) {
             return () -> new Exchange.ByScram(scram, new PluginScramUsers(handler, node.users));
         }
@@ -120,8 +118,10 @@ final class ListenerMechanisms {
                     + " plug-in in " + AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS.key());
         }
         if (jaas.mechanism().equals(PLAIN)) {
-            plain = new PlainUsers(jaas, its, node.ofNodes.contains(jaas.listener()));
-            return () -> new Exchange.Plain(plain::accepts, plain::credential);
+            jaas.required().options().forEach((name, value) -> {
+                if (name.startsWith(USER)) passwords.put(name.substring(USER.length()), new Secret(value));
+            });
+            return () -> new Exchange.Plain(this::isListed);
         }
         if (ScramMechanism.of(jaas.mechanism()) instanceof ScramMechanism scram) {
             return () -> new Exchange.ByScram(scram, node.users);
@@ -139,21 +139,20 @@ final class ListenerMechanisms {
         return () -> new Exchange.ByTicket(key, names);
     }
 
-    /// Applies the node's effective settings.
-    void follow(Settings all) {
-        if (plain != null) plain.follow(all);
+    /// A password is compared in any case, so that the time does not tell whether there is such a user.
+    private boolean isListed(String user, Secret password) {
+        return passwords.getOrDefault(user, DUMMY_PASSWORD).matches(password) && hasPassword(user);
     }
 
     /// As [Authentications#heldPassword].
     Credential heldPassword(String mechanism, String user, Secret password) {
-        if (offers.get(mechanism).isPlugin()) return Credential.EXTERNAL;
-        return mechanism.equals(PLAIN) ? plain.credential(user, password)
-                : node.users.heldPassword(ScramMechanism.of(mechanism), user, password);
+        return !offers.get(mechanism).isPlugin() && ScramMechanism.of(mechanism) instanceof ScramMechanism scram
+                ? node.users.heldPassword(scram, user, password) : Credential.LASTING;
     }
 
     /// Whether the JAAS entry of PLAIN lists this user.
     boolean hasPassword(String user) {
-        return plain != null && plain.has(user);
+        return passwords.containsKey(user);
     }
 
     /// By the names of the mechanisms.

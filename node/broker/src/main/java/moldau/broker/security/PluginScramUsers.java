@@ -16,7 +16,7 @@ record PluginScramUsers(LoginHandler handler, ScramUsers builtIn) implements Exc
 
     @Override
     public Credential credential(ScramMechanism mechanism, String user, Scram proved) {
-        return Credential.EXTERNAL;
+        return Credential.LASTING;
     }
 
     @Override

@@ -14,6 +14,7 @@ final class TestRules implements ConfigRules {
     boolean adoptsTopics;
     boolean topicDeletion = true;
     boolean givesOffsets;
+    String authorizer = "";
     String minIsr = "1";
     String uncleanElection = "false";
 
@@ -81,6 +82,7 @@ final class TestRules implements ConfigRules {
             case Scene.MIN_ISR -> minIsr;
             case "unclean.leader.election.enable" -> uncleanElection;
             case "cleanup.policy" -> "delete";
+            case "authorizer.class.name" -> authorizer;
             case FirstEpochs.ENABLED -> Boolean.toString(givesOffsets);
             default -> null;
         };

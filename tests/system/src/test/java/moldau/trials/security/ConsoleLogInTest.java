@@ -293,6 +293,16 @@ class ConsoleLogInTest {
         assertEquals(200, program.call("ann:a", "POST", file + "/versions", second).statusCode());
         assertEquals(200, program.call(admin, "POST", "/subjects/orders-key/versions", sale).statusCode());
         assertEquals(403, program.call("ann:a", "POST", file + "/versions", second.replace("a =", "b =")).statusCode());
+
+        String hidden = "/subjects/shop%2Fwage.proto";
+        String wage = first.replace("Money", "Wage");
+        String copy = sale.replace("money", "wage");
+        assertEquals(200, program.call(admin, "POST", hidden + "/versions", wage).statusCode());
+        assertEquals(404, program.call("ann:a", "POST", hidden, first).statusCode());
+        assertEquals(403, program.call("ann:a", "POST", "/subjects/own.proto/versions", copy).statusCode());
+        assertEquals(403, program.call("ann:a", "GET", hidden + "/versions/1", "").statusCode());
+        assertEquals(200, program.call("ann:a", "POST", hidden, wage).statusCode());
+        assertEquals(200, program.call("ann:a", "POST", "/subjects/own.proto/versions", copy).statusCode());
     }
 
     @Test

@@ -80,6 +80,15 @@ class SecureStartTest {
         assertEquals(0, moldau("user", "rm", "bob", "--yes"), said);
         assertNotEquals(0, moldau("topics", "--command-config", "bob.properties"));
         assertTrue(said.contains("Authentication failed"), said);
+        assertEquals(0, moldau("user", "add", "bob", "--out", "bob.properties"), said);
+        assertEquals(Set.of(), topicsOf("bob.properties"));
+
+        assertEquals(0, moldau("acl", "grant", "bob", "describe", "topic", "clicks"), said);
+        assertEquals(0, moldau("user", "rm", "bob", "--yes", "--keep-acls"), said);
+        assertNotEquals(0, moldau("user", "add", "bob"));
+        assertTrue(said.contains("has left 1 ACL"), said);
+        assertEquals(0, moldau("user", "add", "bob", "--out", "bob.properties", "--keep-acls"), said);
+        assertEquals(Set.of("clicks"), topicsOf("bob.properties"));
 
         node.stop();
         String again = start(port);
