@@ -174,8 +174,8 @@ final class SaslLogin implements ListenerAuthentication.Login {
         try {
             Exchange.Result said = step.get();
             if (!(said instanceof Exchange.Result.Proved proved)) return said;
-            return new Exchange.Result.Proved(
-                    proved.bytes(), naming.apply(mechanism, proved), proved.credential(), proved.lifetimeMs(), Map.of());
+            return new Exchange.Result.Proved(proved.bytes(), naming.apply(mechanism, proved), proved.credential(),
+                    proved.lifetimeMs(), Map.of());
         } catch (LoginUndecided later) {
             return new Exchange.Result.Undecided(later.getMessage());
         } catch (Malformed nonsense) {

@@ -20,8 +20,8 @@ import moldau.wire.message.DeleteAclsResponse;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.RemoveAccessControlEntryRecord;
 
-/// Handles CreateAcls and DeleteAcls (KIP-140). Creating an ACL that exists succeeds without writing a record, unless it
-/// is one of the [LeftAcls].
+/// Handles CreateAcls and DeleteAcls (KIP-140). Creating an ACL that exists succeeds without writing a record, unless
+/// it is one of the [LeftAcls].
 final class AclChange {
     /// The most ACL changes per request. As in Kafka, they must fit into one batch of the metadata log, so that they
     /// are atomic.
