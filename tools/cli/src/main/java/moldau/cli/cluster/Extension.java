@@ -25,6 +25,9 @@ enum Extension {
     GROUP_ACLS("ACLs for groups", """
             Apache Kafka matches them with nobody, so members lose what they allow and gain what they deny. Its brokers
             cannot join while there is a deny ACL for a group. Replace them with ACLs for users before you switch."""),
+    PROTECTED_DEAD_LETTERS("Dead letters that need Read on the topics of their jobs", """
+            Apache Kafka shows the copies of jobs to everybody who may read the dead-letter topic. If you use ACLs,
+            check who that is before you switch."""),
     REMOTE_STORAGE("Remote storage without a plug-in", """
             Apache Kafka needs Aiven's tiered storage plug-in, with the same rsm.config.* settings. Without the
             plug-in it serves only the records on its disk, and groups that are behind skip the rest. The remote
@@ -100,6 +103,7 @@ enum Extension {
             case "moldau.mirror" -> MIRRORS.unless(value, "");
             case "moldau.mirror.moved.to" -> MOVED_TOPICS.unless(value, "");
             case "moldau.restore.from" -> RESTORES.unless(value, "");
+            case "moldau.dead.letter.sources" -> PROTECTED_DEAD_LETTERS.unless(value, "");
             case "moldau.leader.epoch.min", "moldau.balance.history" -> null;
             default -> key.startsWith("moldau.mirror.") ? null : OTHER_SETTINGS;
         };
