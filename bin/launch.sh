@@ -210,17 +210,20 @@ run() {
   become_java "${args[@]}" -cp "$LIB/*" "$@"
 }
 
-# MBeans for others, as Kafka's scripts offer them: JMX_PORT, and KAFKA_JMX_OPTS for how. Without the latter only
-# this machine can connect, since nobody is asked who they are. Defaults go first, so that the user's options win.
+# MBeans for others, as Kafka's scripts offer them: JMX_PORT, and KAFKA_JMX_OPTS for how. Unless the user says how, Java
+# opens the port later, when it knows whether callers must log in. Defaults go first, so that the user's options win.
 find_jmx() {
   local jmx=-Dcom.sun.management.jmxremote
   [ -n "${JMX_PORT:-}${KAFKA_JMX_OPTS:-}" ] || return 0
   if [ -n "${KAFKA_JMX_OPTS:-}" ]; then
     # shellcheck disable=SC2206
     args+=($KAFKA_JMX_OPTS)
-  else
-    args=("$jmx.authenticate=false" "$jmx.ssl=false" "${args[@]}")
+  elif [[ $GIVEN == *"$jmx.authenticate="* || $GIVEN == *"$jmx.port="* ]]; then
+    args=("$jmx.ssl=false" "${args[@]}")
     [[ $GIVEN == *"$jmx.host="* ]] || args+=("$jmx.host=127.0.0.1" -Djava.rmi.server.hostname=127.0.0.1)
+  else
+    args+=("-Dmoldau.jmx.port=$JMX_PORT" -Djdk.attach.allowAttachSelf=true)
+    return 0
   fi
   [ -z "${JMX_PORT:-}" ] || args=("$jmx.rmi.port=$JMX_PORT" "${args[@]}" "$jmx.port=$JMX_PORT")
 }

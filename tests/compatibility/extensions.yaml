@@ -209,6 +209,10 @@ sections:
         since: 2.0.0
         purpose: The bearer token for the metrics of a node with logins or ACLs.
         apache: It ignores it.
+      - names: [jmx.password, jmx.users, jmx.access]
+        since: 2.0.0
+        purpose: The password for `JMX_PORT` on a node with logins or ACLs, and the JDK's files that are made of it.
+        apache: It ignores them.
       - names: [<partition>/<offset>.log.cut]
         since: 0.1.0
         purpose: Bytes that recovery removed from the end of a log.

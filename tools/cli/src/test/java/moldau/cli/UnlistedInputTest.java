@@ -133,6 +133,8 @@ class UnlistedInputTest {
         assertRefused("server stop --timeout soon" + elsewhere, "needs a number");
         assertRefused("server start --token-file token --port 0" + elsewhere, "has no effect without");
         assertRefused("server start -c " + folder.resolve("none") + " --listen 127.0.0.1", "takes no file");
+        assertRefused("server start --listen 10.0.0.1 --secure --plaintext", "cannot be used together");
+        assertRefused("server start --plaintext", "no effect without --listen");
         assertRefused("help nosuch", "nosuch");
 
         assertTrue(say("topic describe kept" + at).out().startsWith("kept: 1 partition,"), "nothing was half done");

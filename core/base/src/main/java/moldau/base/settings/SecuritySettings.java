@@ -11,6 +11,7 @@ import static moldau.base.settings.Setting.ofShort;
 import static moldau.base.settings.Setting.ofString;
 
 import java.util.List;
+import java.util.Map;
 
 /// TLS and SASL settings, the same keys for clients, brokers and controllers.
 ///
@@ -227,4 +228,11 @@ public final class SecuritySettings {
                     .note("Format of the truststore."));
 
     private SecuritySettings() {}
+
+    /// Whether any client with these settings uses TLS or SASL, also under a prefix such as `consumer.`. A program that
+    /// serves what it reads over such a connection asks its own callers for a login.
+    public static boolean isSecured(Map<String, String> settings) {
+        return settings.entrySet().stream().anyMatch(each -> each.getKey().matches("(.*\\.)?security\\.protocol")
+                && !each.getValue().strip().equalsIgnoreCase("PLAINTEXT"));
+    }
 }

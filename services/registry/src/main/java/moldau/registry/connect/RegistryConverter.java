@@ -14,7 +14,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.Converter;
 
-/// The converter that connectors name. It is the only class of Moldau on a worker's class path, and loads
+/// The converter that connectors name. It is one of the few classes of Moldau on a worker's class path, and loads
 /// [RegistryConversion] apart from the worker, whose libraries and plug-ins have other versions than ours.
 public final class RegistryConverter implements Converter {
     private static ClassLoader loader;

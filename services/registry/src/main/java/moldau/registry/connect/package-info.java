@@ -1,3 +1,3 @@
-/// The converter by which Kafka Connect reads and writes the registry's formats. It runs only in a Connect worker,
-/// which provides Apache's classes.
+/// What Moldau adds to a Connect worker: the converter for the registry's formats, and the login of the REST API. It
+/// runs only in a worker, which provides Apache's classes.
 package moldau.registry.connect;

@@ -1,5 +1,6 @@
 package moldau.trials.docs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +130,9 @@ class ConnectGuideTest {
 
     /// A worker answers 409 while its group rebalances.
     private int askWorker(String method, String path, String body) throws Exception {
+        String login = "admin:" + Files.readString(home.resolve("moldau-connect/password")).strip();
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + workerPort + "/connectors/" + path))
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)))
                 .header("Content-Type", "application/json").method(method, HttpRequest.BodyPublishers.ofString(body));
         try (HttpClient http = HttpClient.newHttpClient()) {
             while (true) {
@@ -151,6 +155,7 @@ class ConnectGuideTest {
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(settings)));
         String arguments = String.join(" ", worker.info().arguments().orElseThrow());
         assertFalse(arguments.contains("moldau-cli.jar"), arguments);
+        reader.type("curl -s --noproxy '*' 127.0.0.1:" + workerPort + "/connectors | grep '\"error_code\":401'");
         reader.type("./moldau consume moldau-connect-configs --from-beginning --exit");
         assertTrue(reader.output("moldau-connect-configs").contains("${env:CONNECT_SECRET_SHOP}"));
         for (String text : List.of(arguments, reader.output(WORKER), reader.output("moldau-connect-configs"))) {

@@ -62,16 +62,19 @@ class GuidesOnHostsTest {
         List<String> commands = PageSession.commands(
                 Page.of("docs/operate/cluster.md").section("Set up a three-node cluster"));
 
-        machines.get(0).startUntil(commands.get(0), READY);
+        machines.get(0).startUntil(commands.get(0), "server stop");
         machines.get(0).type("./moldau topic create orders && echo tea | ./moldau produce orders");
-        machines.get(1).startUntil(commands.get(1), READY);
-        machines.get(2).startUntil(commands.get(1), READY);
+        for (PageSession each : machines.subList(1, 3)) {
+            each.save("token", first.read("moldau-secure/join.token"));
+            each.startUntil(commands.get(1) + " < token", READY);
+        }
         for (String each : commands.subList(2, commands.size())) machines.get(1).type(each);
+        new PageSession(client).save("login", first.read("moldau-secure/client.librdkafka.properties"));
         lan.router().cutOff(first);
 
-        client.run("echo cake | kcat -b 10.0.0.2 -P -t orders -p 0 -X enable.idempotence=true");
+        client.run("echo cake | kcat -F login -b 10.0.0.2 -P -t orders -p 0 -X enable.idempotence=true");
         assertEquals(List.of("cake", "tea"),
-                client.run("kcat -b 10.0.0.3 -C -t orders -c 2 -q -E").lines().sorted().toList());
+                client.run("kcat -F login -b 10.0.0.3 -C -t orders -c 2 -q -E").lines().sorted().toList());
     }
 
     @Test
@@ -105,10 +108,10 @@ class GuidesOnHostsTest {
         PageSession laptop = machines.get(2);
         Page section = Page.of("docs/operate/security.md").section("Start a secure node with one option");
 
-        founder.startUntil(quoted(section, "./moldau --secure --listen"), READY);
+        founder.startUntil(quoted(section, "./moldau --listen"), "server stop");
         founder.startUntil("./" + quoted(section, "moldau server invite"), "It asks for a token:\n  ");
         machines.get(1).save("token", founder.output("invite").lines().toList().getLast().strip() + "\n");
-        machines.get(1).startUntil(quoted(section, "./moldau --secure --join") + " --token-file token", READY);
+        machines.get(1).startUntil(quoted(section, "./moldau --join") + " --token-file token", READY);
         founder.type("./" + quoted(section, "moldau user add"));
         founder.type("./moldau topic create orders && echo tea | ./moldau produce orders");
         founder.type("./moldau acl grant bob read topic orders");

@@ -35,6 +35,7 @@ class OlderConnectTest {
             reader.export("MOLDAU_CONNECT_LIB", OLDER.resolveSibling(worker).toString());
             reader.export("MOLDAU_BROKERS", node.bootstrap());
             reader.export("KAFKA_OPTS", "-XX:TieredStopAtLevel=1");
+            reader.export("CONNECT_SECRET_UNUSED", "makes the workers ask for a password");
             reader.save("lines.txt", "one\ntwo\n");
             reader.save("lines.properties", """
                     name=lines
@@ -45,12 +46,31 @@ class OlderConnectTest {
                     """);
             reader.type("./moldau topic create lines --partitions 1");
 
+            int port = FreePort.next();
             reader.startUntil("./moldau connect lines.properties --verbose --set plugin.discovery=service_load"
-                    + " --port " + FreePort.next(), "The worker is ready");
+                    + " --port " + port, "The worker is ready");
 
             reader.type("./moldau consume lines --from-beginning -n 2");
             assertEquals("one\ntwo\n", reader.output("consume lines"));
             assertTrue(reader.output("./moldau connect").contains("INFO Kafka Connect started"), reader::transcript);
+
+            String status = "curl -s --noproxy '*' -o /dev/null -w '%{http_code}' 127.0.0.1:" + port + "/connectors";
+            reader.type(status + " | grep 401");
+            reader.type(status + " -H 'Host: other.example' | grep 403");
+            aSecondWorkerForwardsToTheLeader(reader);
         }
+    }
+
+    private static void aSecondWorkerForwardsToTheLeader(PageSession reader) throws Exception {
+        reader.save("more.properties", """
+                name=more
+                connector.class=org.apache.kafka.connect.file.FileStreamSourceConnector
+                file=lines.txt
+                topic=lines
+                """);
+        reader.startUntil("./moldau connect more.properties --set plugin.discovery=service_load --port "
+                + FreePort.next(), "The worker is ready");
+        reader.type("./moldau consume lines --from-beginning -n 4");
+        assertTrue(reader.output("-n 4").contains("\"two\""), reader::transcript);
     }
 }

@@ -1,6 +1,7 @@
 package moldau.trials.nodes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -158,21 +159,24 @@ class EveryStartTest {
         // The invitation takes the port after the first node's controller.
         ports.set(1, ports.getLast() + 2);
         Machine.Running first = start(1, "", "--secure", "--listen", HOST, "--port", "" + ports.getFirst());
-        first.until("ready in");
+        String screen = first.until("server stop");
         Path folder = machine(1).file("moldau-secure");
         ofCommands = List.of("--command-config", folder.resolve("client.properties").toString());
         ofWriter = Files.readAllLines(folder.resolve("client.librdkafka.properties")).stream()
                 .filter(each -> each.contains("=") && !each.startsWith("#") && !each.startsWith("bootstrap"))
                 .flatMap(each -> Stream.of(each.split("=", 2))).toList();
         beginUse();
-        Matcher invitation = Pattern.compile("--secure --join (\\S+)").matcher(
-                machine(1).start("", "server", "invite", "-n", "2", "--out", "tokens").until("asks for a token"));
+        Matcher invitation = Pattern.compile("--secure --join (\\S+)").matcher(screen);
         assertTrue(invitation.find());
-        List<String> tokens = Files.readAllLines(machine(1).file("tokens"));
+        String token = Files.readString(folder.resolve("join.token")).strip();
+        assertFalse(screen.contains(token), "the token is in a log");
         for (int id = 2; id <= 3; id++) {
-            start(id, tokens.get(id - 2), "--secure", "--join", invitation.group(1), "--port", "" + ports.get(id - 1))
+            start(id, token, "--secure", "--join", invitation.group(1), "--port", "" + ports.get(id - 1))
                     .until("ready in");
+            assertEquals(-1, Files.mismatch(folder.resolve("metrics.token"),
+                    machine(id).file("moldau-secure/metrics.token")));
         }
+        Await.until("the end of the invitation", () -> Files.notExists(folder.resolve("join.token")));
 
         loseTheFirstAndVerify(first.process().toHandle());
     }

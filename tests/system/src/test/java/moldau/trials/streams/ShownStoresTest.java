@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -245,6 +246,34 @@ class ShownStoresTest {
         String line;
         while ((line = lines.readLine()) != null) if (line.startsWith("data: ")) return line.substring(6);
         throw new AssertionError("no more events");
+    }
+
+    @Test
+    void instancesAskForTheirTokenAndSendItToEachOther(@TempDir Path home) throws Exception {
+        int[] ports = {FreePort.next(), FreePort.next()};
+        Path file = home.resolve("token");
+        for (int i = 0; i < 10; i++) lab.write("in", "k" + i + "=x@100");
+        try (KafkaStreams one = guarded("one", ports[0], file); KafkaStreams _ = guarded("two", ports[1], file)) {
+            var all = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports[1] + "/stores/counts"))
+                    .header("Authorization", "Bearer " + Files.readString(file).strip()).build();
+            Lab.until("shared", () -> one.metadataForAllStreamsClients().stream()
+                    .filter(each -> !each.topicPartitions().isEmpty()).count() == 2
+                    && http.sendAsync(all, HttpResponse.BodyHandlers.ofString()).join().body()
+                            .split("\\{", -1).length == 11);
+
+            for (String path : List.of("/stores", "/stores/counts/k1")) {
+                assertEquals(401, get(ports[0], path).statusCode());
+            }
+        }
+    }
+
+    private KafkaStreams guarded(String name, int port, Path token) {
+        Properties settings = lab.settings("shown", name);
+        settings.put("moldau.query.port", "" + port);
+        settings.put("moldau.query.token.file", token.toString());
+        var streams = new KafkaStreams(counts(), settings);
+        streams.start();
+        return streams;
     }
 
     @Test

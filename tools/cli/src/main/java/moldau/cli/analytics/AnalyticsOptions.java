@@ -22,6 +22,7 @@ import moldau.analytics.report.Funnel;
 import moldau.analytics.service.AnalyticsService;
 import moldau.analytics.service.AnalyticsSettings;
 import moldau.analytics.service.AnalyticsTopics;
+import moldau.base.Endpoint;
 import moldau.base.Utf8Text;
 import moldau.base.os.DurableFile;
 import moldau.cli.local.NodeFolders;
@@ -57,6 +58,7 @@ final class AnalyticsOptions {
                 .value("--site", "host", "a site to count, with its subdomains; can be repeated")
                 .value("--listen", "host:port", "where page views are received (default: 127.0.0.1:9180)")
                 .value("--dashboard", "host:port", "where the dashboard is served (default: 127.0.0.1:9181)")
+                .flag("--plaintext", "serve the dashboard on a network, although its password then travels unencrypted")
                 .value("--password-file", "file",
                         "holds the dashboard's password (default: " + PASSWORD_VARIABLE + ", or a generated one)")
                 .value("--trusted-proxy", "network", "a proxy on another machine, such as 10.0.0.0/8; can be repeated")
@@ -125,9 +127,18 @@ final class AnalyticsOptions {
             if (site != null) funnels.put(site, funnel);
             else sites.names().forEach(name -> funnels.putIfAbsent(name, funnel));
         }
-        return new AnalyticsService.Serving(place("--listen", "127.0.0.1:9180"), place("--dashboard", "127.0.0.1:9181"),
-                password(), given.get("--country-header", ""), given.integer("--rate-limit", EVENTS_PER_MINUTE, 1),
-                funnels, logs(given.all("--follow")));
+        return new AnalyticsService.Serving(place("--listen", "127.0.0.1:9180"), dashboard(), password(),
+                given.get("--country-header", ""), given.integer("--rate-limit", EVENTS_PER_MINUTE, 1), funnels,
+                logs(given.all("--follow")));
+    }
+
+    /// The dashboard has no TLS, so on a network it needs a reverse proxy or the user's consent.
+    private HttpListener.Place dashboard() {
+        HttpListener.Place place = place("--dashboard", "127.0.0.1:9181");
+        if (new Endpoint(place.host(), place.port()).isLoopback() || given.has("--trusted-proxy")
+                || given.has("--plaintext")) return place;
+        throw new IllegalArgumentException("a dashboard on " + place.host() + " would get its password unencrypted:"
+                + " put a proxy with HTTPS in front and name it with --trusted-proxy, or add --plaintext");
     }
 
     /// The site in `SITE=VALUE`; null if the text does not start with a host name and an equals sign.

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import moldau.cli.local.JmxPort;
 import moldau.cli.local.SecretFile;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -54,10 +57,13 @@ final class ApacheProcess implements AutoCloseable {
     private final ApacheJars jars;
     private final Map<String, String> environment;
     private final Path directory;
+    private final boolean hasSecrets;
     private Process process;
     private boolean isClosed;
 
-    ApacheProcess(ApacheJars jars, Map<String, String> environment) {
+    /// @param hasSecrets whether its JMX port needs a login
+    ApacheProcess(ApacheJars jars, Map<String, String> environment, boolean hasSecrets) {
+        this.hasSecrets = hasSecrets;
         this.jars = jars;
         this.environment = environment;
         try {
@@ -96,20 +102,30 @@ final class ApacheProcess implements AutoCloseable {
         // The launcher script collects these JVM options from KAFKA_HEAP_OPTS, KAFKA_OPTS and similar variables.
         String options = environment.getOrDefault("MOLDAU_CONNECT_JVM", "");
         Stream.of(options.split("\\s+")).filter(each -> !each.isEmpty()).forEach(command::add);
+        command.addAll(jmxOptions(options));
         if (!options.matches("(?s).*-Dlog4j2?\\.configuration.*")) {
             command.add("-Dlog4j2.configurationFile="
                     + write("log4j2.properties", LOGGING.formatted(LOG_LINE, logLevel)));
             command.add("-Dlog4j.configuration="
                     + Path.of(write("log4j.properties", OLDER_LOGGING.formatted(LOG_LINE, logLevel))).toUri());
         }
-        command.addAll(ConverterJar.options(directory.resolve(WORKER_FILE)));
-        command.addAll(List.of("-cp", classPath() + File.pathSeparator + converterJar(), mainClass));
+        command.addAll(WorkerJar.options(directory.resolve(WORKER_FILE)));
+        command.addAll(List.of("-cp", classPath() + File.pathSeparator + workerJar(), mainClass));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).inheritIO().redirectInput(ProcessBuilder.Redirect.PIPE).start();
         } catch (IOException e) {
             throw failed(e.getMessage());
         }
+    }
+
+    /// Returns the options that open `JMX_PORT`, if the launcher has left that to us.
+    private List<String> jmxOptions(String options) {
+        Matcher port = Pattern.compile(Pattern.quote("-D" + JmxPort.PROPERTY) + "=(\\S+)").matcher(options);
+        if (!port.find()) return List.of();
+        var jmx = new JmxPort(port.group(1), key -> options.contains("-D" + key + "="));
+        if (hasSecrets) jmx.withLogin(WorkerSetup.DIRECTORY);
+        return jmx.properties().entrySet().stream().map(each -> "-D" + each.getKey() + "=" + each.getValue()).toList();
     }
 
     private String classPath() {
@@ -124,10 +140,10 @@ final class ApacheProcess implements AutoCloseable {
         return former + File.pathSeparator + jars.classPath();
     }
 
-    private Path converterJar() {
-        Path jar = directory.resolve("registry-converter.jar");
+    private Path workerJar() {
+        Path jar = directory.resolve("additions.jar");
         try {
-            ConverterJar.write(jar);
+            WorkerJar.write(jar);
         } catch (IOException e) {
             throw failed(jar + " cannot be written: " + e);
         }

@@ -33,14 +33,15 @@ public final class ConnectCommand {
         Map<String, String> chosen = chosen(given);
         List<ConnectorFile> connectors = connectors(given);
         var jars = new ApacheJars(terminal.environment()).requireWorker();
-        WorkerSettings settings = new WorkerSetup(terminal, given, chosen, jars).distributed(name, false);
+        WorkerSetup setup = new WorkerSetup(terminal, given, chosen, jars).protect(true);
+        WorkerSettings settings = setup.distributed(name, false);
         WorkerRest rest = WorkerRest.of(settings);
         if (rest != null) rest.requireFreePort();
         if (rest == null && !connectors.isEmpty()) {
             throw given.grammar().misused("connector files need an http:// listener with a fixed port and without"
-                    + " rest.extension.classes; send them to the REST API yourself");
+                    + " other rest.extension.classes; send them to the REST API yourself");
         }
-        try (var worker = new ApacheProcess(jars, terminal.environment())) {
+        try (var worker = new ApacheProcess(jars, terminal.environment(), setup.hasSecrets())) {
             say(terminal, "Starting a Connect worker of group " + settings.get(WorkerSettings.GROUP) + " for "
                     + settings.get(WorkerSettings.BROKERS));
             worker.start(ApacheJars.DISTRIBUTED, List.of(worker.save(settings.all())),

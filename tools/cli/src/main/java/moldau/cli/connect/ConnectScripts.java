@@ -37,14 +37,14 @@ public final class ConnectScripts {
         if (files.isEmpty() && !isDistributed) throw given.grammar().misused("name the worker's properties file");
         Map<String, String> chosen = files.isEmpty() ? Map.of() : WorkerSetup.read(files.getFirst());
         var jars = new ApacheJars(terminal.environment()).requireWorker();
-        var setup = new WorkerSetup(terminal, given, chosen, jars);
+        WorkerSetup setup = new WorkerSetup(terminal, given, chosen, jars).protect(false);
         WorkerSettings settings = isDistributed ? setup.distributed(WorkerSetup.NAME, true) : setup.standalone();
         if (!chosen.containsKey(WorkerSettings.LISTENERS)) {
             terminal.err().println("The REST API listens only on " + settings.get(WorkerSettings.LISTENERS)
                     + ". Workers on several machines need the setting listeners.");
             terminal.err().flush();
         }
-        try (var worker = new ApacheProcess(jars, terminal.environment())) {
+        try (var worker = new ApacheProcess(jars, terminal.environment(), setup.hasSecrets())) {
             var arguments = new ArrayList<>(List.of(worker.save(settings.all())));
             files.stream().skip(1).forEach(arguments::add);
             worker.start(isDistributed ? DISTRIBUTED : STANDALONE, arguments, "INFO");
@@ -63,7 +63,8 @@ public final class ConnectScripts {
 
     private static int tool(Terminal terminal, String mainClass, List<String> words, String logLevel) {
         var jars = new ApacheJars(terminal.environment()).requireWorker();
-        try (var tool = new ApacheProcess(jars, terminal.environment())) {
+        // MirrorMaker's file is not read here, and may have credentials.
+        try (var tool = new ApacheProcess(jars, terminal.environment(), mainClass.equals(MIRROR_MAKER))) {
             tool.start(mainClass, words, logLevel);
             return tool.awaitExit();
         }

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URLEncoder;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -16,6 +19,7 @@ import moldau.base.os.OsWeb;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.net.Wait;
+import moldau.registry.connect.RestAdmission;
 import moldau.registry.json.PlainJson;
 
 /// The REST API of the worker that this command has started.
@@ -27,26 +31,31 @@ final class WorkerRest {
     private static final long PAUSE_MS = 200;
     private static final int RESPONSE_BYTES_MAX = 64 << 20;
     private static final Web.Route ROUTE = Web.Route.DEFAULT.direct().withTimeouts(TIMEOUT_MS, TIMEOUT_MS);
-    private static final Map<String, String> HEADERS =
-            Map.of("Accept", "application/json", "Content-Type", "application/json");
 
     private final String host;
     private final int port;
+    private final Map<String, String> headers =
+            new HashMap<>(Map.of("Accept", "application/json", "Content-Type", "application/json"));
 
-    private WorkerRest(String host, int port) {
+    /// @param password empty if the worker asks for none
+    private WorkerRest(String host, int port, String password) {
         this.host = host;
         this.port = port;
+        if (password.isEmpty()) return;
+        headers.put("Authorization",
+                "Basic " + Base64.getEncoder().encodeToString(("moldau:" + password).getBytes(UTF_8)));
     }
 
-    /// Returns null if the worker has no plain HTTP listener on a known port, or may ask for a password.
+    /// Returns null if the worker has no plain HTTP listener on a known port, or may ask for a password of the user's.
     static WorkerRest of(WorkerSettings settings) {
-        if (!settings.get("rest.extension.classes").isEmpty()) return null;
+        if (!List.of("", RestProtection.EXTENSION).contains(settings.get(RestProtection.EXTENSIONS))) return null;
         for (String each : settings.get(WorkerSettings.LISTENERS).split(",")) {
             Matcher listener = PLAIN_LISTENER.matcher(each.strip());
             int port = listener.matches() ? Integer.parseInt(listener.group(2)) : 0;
             if (port < 1 || port > 65_535) continue;
             boolean isWildcard = listener.group(1).matches("|0\\.0\\.0\\.0|\\[::]");
-            return new WorkerRest(isWildcard ? "127.0.0.1" : listener.group(1), port);
+            return new WorkerRest(isWildcard ? "127.0.0.1" : listener.group(1), port,
+                    settings.get(RestAdmission.PASSWORD));
         }
         return null;
     }
@@ -98,7 +107,7 @@ final class WorkerRest {
             // database, which may be down when a service restarts.
             Web.Response stored = sendSettled(request(path), worker);
             if (stored.status() == 200 && connector.settings().equals(json(stored))) return "is unchanged";
-            Web.Response response = sendSettled(new Web.Request("PUT", address() + path, HEADERS,
+            Web.Response response = sendSettled(new Web.Request("PUT", address() + path, headers,
                     PlainJson.write(connector.settings()).getBytes(UTF_8)), worker);
             return switch (response.status()) {
                 case 200 -> "was updated";
@@ -131,7 +140,7 @@ final class WorkerRest {
     }
 
     private Web.Request request(String path) {
-        return new Web.Request(address() + path, HEADERS, null);
+        return new Web.Request(address() + path, headers, null);
     }
 
     /// Sends a request, and retries while the worker responds with 409 or 500 because of a rebalance. Each new

@@ -21,6 +21,7 @@ final class WorkerSettings {
     static final int PORT = 8083;
     /// Workers before Kafka 3.5 do not have this class.
     static final String VARIABLES = "org.apache.kafka.common.config.provider.EnvVarConfigProvider";
+    static final String SECRET_NAMES = "CONNECT_SECRET_.*";
 
     private static final String APACHE = "org.apache.kafka.";
     private static final int REPLICAS_MAX = 3;
@@ -93,7 +94,7 @@ final class WorkerSettings {
     WorkerSettings withSecretsFromVariables() {
         if (settings.putIfAbsent("config.providers", "env") == null) {
             settings.putIfAbsent("config.providers.env.class", VARIABLES);
-            settings.putIfAbsent("config.providers.env.param.allowlist.pattern", "CONNECT_SECRET_.*");
+            settings.putIfAbsent("config.providers.env.param.allowlist.pattern", SECRET_NAMES);
         }
         return this;
     }
@@ -117,6 +118,11 @@ final class WorkerSettings {
     WorkerSettings orElse(String key, String value) {
         settings.putIfAbsent(key, value);
         return this;
+    }
+
+    /// Adds entries to a setting that is a list.
+    void extend(String key, List<String> entries) {
+        settings.merge(key, String.join(",", entries), (chosen, more) -> chosen + "," + more);
     }
 
     /// Returns an empty text for a setting that is not there.

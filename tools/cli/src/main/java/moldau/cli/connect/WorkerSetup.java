@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import moldau.base.fault.Malformed;
 import moldau.base.os.DurableFile;
+import moldau.base.os.TokenFile;
 import moldau.base.settings.PropertiesText;
+import moldau.base.settings.SecuritySettings;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -23,6 +25,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.registry.connect.RestAdmission;
 
 /// Finds the cluster of a worker as every command does, and completes the worker's settings for it.
 final class WorkerSetup {
@@ -59,6 +62,38 @@ final class WorkerSetup {
         settings = new WorkerSettings(own).connectedBy(connection).withDefaults();
         if (jars.has(WorkerSettings.VARIABLES)) settings.withSecretsFromVariables();
         if (Files.isDirectory(PLUGINS)) settings.orElse(WorkerSettings.PLUGINS, PLUGINS.toAbsolutePath().toString());
+    }
+
+    /// Protects the worker's REST API.
+    ///
+    /// @param distrustsNetwork whether an address on a network needs a password even without credentials. The scripts
+    ///     take the `listeners` of a file as Apache's do.
+    WorkerSetup protect(boolean distrustsNetwork) {
+        new RestProtection(settings).apply(hasSecretVariables(), distrustsNetwork, this::password);
+        return this;
+    }
+
+    private boolean hasSecretVariables() {
+        return terminal.environment().keySet().stream().anyMatch(each -> each.matches(WorkerSettings.SECRET_NAMES));
+    }
+
+    /// Whether the worker's memory has credentials that a heap dump would show.
+    boolean hasSecrets() {
+        return hasSecretVariables() || SecuritySettings.isSecured(settings.all())
+                || !settings.get(RestAdmission.PASSWORD).isEmpty();
+    }
+
+    private String password(String named) {
+        Path file = named.isEmpty() ? DIRECTORY.resolve("password") : Path.of(named);
+        try {
+            String password = new TokenFile(file).createIfMissing().read();
+            terminal.err().println("The REST API asks for the password in " + file + ", with any user name");
+            terminal.err().flush();
+            return password;
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the REST API has no password: " + e)
+                    .hint("elsewhere", "name a file in the worker's setting " + RestProtection.PASSWORD_FILE);
+        }
     }
 
     /// Reads a worker's file. Its references to configuration providers stay, for the worker to resolve.

@@ -11,9 +11,9 @@ import moldau.cli.terminal.Failure;
 public final class NodeFolders {
     /// The directory of a development node, which is started without any configuration.
     public static final String DEVELOPMENT = "moldau-data";
-    /// The directory of a node created by `--listen` or `--join`.
+    /// The directory of a node without TLS, created by `--listen` or `--join`.
     public static final String JOINED = "moldau-node";
-    /// The directory of a node created by `--secure`.
+    /// The directory of a secure node, created by `--secure`, `--listen` or `--join`.
     public static final String SECURE = "moldau-secure";
 
     /// The data directories of development, joined and secure nodes.

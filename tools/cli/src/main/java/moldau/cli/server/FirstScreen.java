@@ -34,13 +34,17 @@ final class FirstScreen {
             cluster(out, moldau, ShellWords.quoted(kafka));
             return;
         }
+        FirstInvitation invitation = securing == null ? null : securing.invitation();
+        if (invitation != null) invite(terminal, invitation);
         out.println("In another terminal:");
         out.println("  " + moldau + " topic create clicks -p 3" + more);
         out.println("  printf 'one\\ntwo\\nthree\\n' | " + moldau + " produce clicks" + more);
         out.println("  " + moldau + " consume clicks --from-beginning" + more);
         if (securing != null) {
             out.println("  " + moldau + " user add bob --out bob.properties" + more);
-            if (securing.invites()) out.println("  " + moldau + " server invite      (to add another machine)");
+            if (securing.invites() && invitation == null) {
+                out.println("  " + moldau + " server invite      (to add another machine)");
+            }
         }
         out.println("  " + moldau + " server stop"
                 + (securing != null ? " -c " + NodeFolders.SECURE + "/server.properties"
@@ -55,6 +59,16 @@ final class FirstScreen {
         out.println("  user     " + Securing.USER + ", password " + securing.password() + " (not shown again)");
     }
 
+    /// Only a person is shown the token, because other output goes to a log.
+    private static void invite(Terminal terminal, FirstInvitation invitation) {
+        PrintStream out = terminal.out();
+        out.println("On " + FirstInvitation.NODES + " more machines, one after the other, within "
+                + FirstInvitation.LIFE.toMinutes() + " minutes:");
+        out.println("  " + ShellWords.moldau(terminal) + " server start --secure --join " + invitation.address());
+        out.println(terminal.outIsPerson() ? "  When it asks for a token, enter " + invitation.token().reveal()
+                : "  It asks for the token in " + FirstInvitation.FILE);
+    }
+
     /// What names the data of this node, if they are not where every command looks.
     private static String whose(String dir) {
         if (Path.of(dir).equals(Path.of(NodeFolders.DEVELOPMENT))) return "";
@@ -63,7 +77,7 @@ final class FirstScreen {
 
     private static void cluster(PrintStream out, String moldau, String kafka) {
         out.println("On another machine:");
-        out.println("  " + moldau + " server start --join " + kafka);
+        out.println("  " + moldau + " server start --plaintext --join " + kafka);
         out.println("In another terminal:");
         out.println("  " + moldau + " quorum status -b " + kafka);
         out.println("  " + moldau + " broker ls -b " + kafka);

@@ -29,15 +29,15 @@ import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
 import moldau.base.tls.Authority.Spec;
 
-/// Serves joining nodes: in exchange for a single-use token, each gets a certificate and the shared settings. The port
+/// Serves joining nodes: in exchange for a token, each gets a certificate and the shared settings. The port
 /// is open only until the last token is used or has expired.
 ///
 /// ```text
-///   request    "moldau join 1", secret, address, public key      (all under TLS, as UTF strings)
+///   request    "moldau join 2", secret, address, public key      (all under TLS, as UTF strings)
 ///   response   true, JoinResponse    or    false, the reason
 /// ```
 final class Invitations implements AutoCloseable {
-    static final String GREETING = "moldau join 1";
+    static final String GREETING = "moldau join 2";
     /// Matches the host names and IPv4 addresses for which a certificate can be issued.
     static final String HOST = "[A-Za-z0-9.-]{1,253}";
     /// The time limit per connection, so that slow clients cannot occupy all connection slots.
@@ -57,11 +57,17 @@ final class Invitations implements AutoCloseable {
 
     private static final class Ticket {
         final JoinToken token;
-        /// The address of the node that redeemed the token; null while the token is unused.
-        String usedBy;
+        final int nodes;
+        /// The addresses of the nodes that have redeemed the token.
+        final List<String> usedBy = new ArrayList<>();
 
-        Ticket(JoinToken token) {
+        Ticket(JoinToken token, int nodes) {
             this.token = token;
+            this.nodes = nodes;
+        }
+
+        boolean isUsedUp() {
+            return usedBy.size() == nodes;
         }
     }
 
@@ -103,15 +109,16 @@ final class Invitations implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    synchronized JoinToken invite(Duration life) {
+    /// @param nodes how many may join with the token
+    synchronized JoinToken invite(Duration life, int nodes) {
         JoinToken token = JoinToken.random(clock.instant().plus(life), authority.certificate());
-        tickets.add(new Ticket(token));
+        tickets.add(new Ticket(token, nodes));
         return token;
     }
 
     private synchronized boolean isAnybodyExpected() {
         Instant now = clock.instant();
-        return tickets.stream().anyMatch(each -> each.usedBy == null && now.isBefore(each.token.ends()));
+        return tickets.stream().anyMatch(each -> !each.isUsedUp() && now.isBefore(each.token.ends()));
     }
 
     /// Serves join requests until every token is used or has expired.
@@ -195,11 +202,13 @@ final class Invitations implements AutoCloseable {
         Ticket found = null;
         for (Ticket each : tickets) if (MessageDigest.isEqual(each.token.secret(), secret)) found = each;
         if (found == null) throw new Refusal("the join token was not created on this node");
-        if (found.usedBy != null) throw new Refusal("the join token was already used by " + found.usedBy);
+        if (found.isUsedUp()) {
+            throw new Refusal("the join token was already used by " + String.join(" and ", found.usedBy));
+        }
         if (!clock.instant().isBefore(found.token.ends())) {
             throw new Refusal("the join token expired at " + found.token.ends());
         }
-        found.usedBy = from;
+        found.usedBy.add(from);
     }
 
     @Override

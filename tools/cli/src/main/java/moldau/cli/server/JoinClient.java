@@ -12,6 +12,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -29,16 +31,16 @@ final class JoinClient {
     private final String host;
     private final int port;
 
-    /// @param at the `host:port` that `moldau server invite` prints
+    /// @param at the `host:port` of an invitation; without a port, the first one of a node with the usual ports
     JoinClient(String at) {
-        int colon = at.lastIndexOf(':');
-        if (colon < 1 || !at.substring(colon + 1).matches("[0-9]{1,5}")) {
-            throw Failure.usage("--secure --join needs the address that `moldau server invite` prints, not '" + at
-                    + "'")
-                    .hint("on the first node", ANOTHER);
+        Matcher address = Pattern.compile("(" + Invitations.HOST + ")(?::([0-9]{1,5}))?").matcher(at);
+        if (!address.matches() || address.group(2) != null && Integer.parseInt(address.group(2)) > 65_535) {
+            throw Failure.usage("a secure node joins at the address of an invitation, not at '" + at + "'")
+                    .hint("on the first node", ANOTHER).hint("if the cluster has no TLS", "add --plaintext");
         }
-        this.host = at.substring(0, colon);
-        this.port = Integer.parseInt(at.substring(colon + 1));
+        this.host = address.group(1);
+        this.port = address.group(2) == null ? Securing.PORT + Inviter.PORTS_AFTER_CLIENTS
+                : Integer.parseInt(address.group(2));
     }
 
     /// The result of redeeming a join token.
@@ -65,7 +67,8 @@ final class JoinClient {
             }
         } catch (SSLException e) {
             throw refused("the node at " + host + ":" + port
-                    + " does not belong to the cluster that the join token is for");
+                    + " does not belong to the cluster that the join token is for, or that is not the invitation's"
+                    + " port");
         } catch (IOException e) {
             throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", "no invitation is open at " + host + ":" + port
                     + ": it may have expired or been used").hint("another", ANOTHER);

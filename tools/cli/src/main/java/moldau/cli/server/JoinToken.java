@@ -16,7 +16,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.Terminal;
 
-/// Lets one node join a secure cluster. It holds a short-lived, single-use secret, and the fingerprint of the cluster's
+/// Lets invited nodes join a secure cluster. It holds a short-lived secret, and the fingerprint of the cluster's
 /// CA, so that the node never sends the secret to an impostor.
 ///
 /// @param ends the expiry time. It is encoded in whole seconds, so that the node can check it locally.
@@ -64,6 +64,8 @@ record JoinToken(Instant ends, byte[] secret, byte[] authority) {
         if (given.has("--token-file")) {
             text = SecretFile.firstLine(given.get("--token-file", ""), "a token");
         } else if (terminal.inIsPerson() && System.console() != null) {
+            terminal.err().println("Enter the join token of the first node. A cluster without TLS has none, and needs"
+                    + " --plaintext.");
             char[] typed = System.console().readPassword("token: ");
             text = typed == null ? "" : new String(typed);
         } else {
@@ -74,7 +76,8 @@ record JoinToken(Instant ends, byte[] secret, byte[] authority) {
         return read(text).orElseThrow(() -> Failure.usage(text.isBlank()
                 ? "expected a join token in the first line of standard input, or --token-file"
                 : "this is not a valid join token")
-                .hint("on the first node", "moldau server invite"));
+                .hint("on the first node", "moldau server invite")
+                .hint("if the cluster has no TLS", "add --plaintext"));
     }
 
     /// Encodes the token for copy and paste. The text is secret, because anyone who has it can join as a node.

@@ -17,13 +17,13 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
-/// A node of a cluster over several machines: `--listen` founds one, `--join` adds a node to it. What
+/// A node of a cluster without TLS and logins: `--listen` founds one, `--join` adds a node to it. What
 /// was decided is kept as `moldau-node/server.properties`, to be read and changed by people, and the
 /// same command starts the same node again.
 ///
 /// ```
-///   first machine    moldau server start --listen 10.0.0.1
-///   every other      moldau server start --join 10.0.0.1
+///   first machine    moldau server start --listen 10.0.0.1 --plaintext
+///   every other      moldau server start --join 10.0.0.1 --plaintext
 /// ```
 ///
 /// The first three nodes vote on metadata, so that one may fail; those after them are brokers.
@@ -38,10 +38,6 @@ final class Joining {
     Joining(Terminal terminal, Arguments given) {
         this.terminal = terminal;
         this.given = given;
-    }
-
-    static boolean isMeant(Arguments given) {
-        return given.has("--join") || given.has("--listen");
     }
 
     /// Makes the node unless it was made before.
@@ -59,7 +55,7 @@ final class Joining {
     private void found() {
         String host = given.get("--listen", "");
         int port = port(host);
-        FormerCluster.expectNone(host, port + 1, "");
+        FormerCluster.expectNone(host, port + 1, " --plaintext");
         var node = new NewNode(folder, 1, true, host, port, List.of(Place.shown(host) + ":" + (port + 1)));
         node.found(Map.of(), List.of());
     }

@@ -20,7 +20,7 @@ final class SecureFolder {
     SecureFolder() {
         if (Files.exists(file("server.properties"))) return;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "there is no secure node in this directory")
-                .hint("create one", "moldau --secure --listen HOST");
+                .hint("create one", "moldau --listen HOST");
     }
 
     Path file(String name) {

@@ -14,6 +14,7 @@ import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
 import moldau.base.tls.Authority.Spec;
 import moldau.broker.config.AuditSettings;
+import moldau.broker.config.BrokerSettings;
 import moldau.cli.local.ClientFiles;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NewUser;
@@ -24,37 +25,48 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.server.MetricsAccess;
 
 /// `--secure`: sets up a node that requires authentication and TLS. Its files are created once, in `moldau-secure/`,
 /// and the same command later restarts the same node. With `--join`, the node joins such a cluster, using the address
-/// and token that `moldau server invite` prints on the first node.
+/// and token of the [FirstInvitation] or of `moldau server invite`. [GeneratedNode] says when `--secure` is implied.
 ///
 /// ```text
 ///   ca.pem, ca.key       the cluster's CA certificate, and its key, which only the first node has
 ///   node.pem             key and certificate of this node
 ///   server.properties    its settings
 ///   client.properties    the admin's credentials, for local commands and any Kafka client
+///   metrics.token        what Prometheus sends to all nodes
 ///   audit/               its audit log
 /// ```
 final class Securing {
     static final String USER = "admin";
     /// The common name in all node certificates. One `super.users` entry thus also covers nodes that join later.
     private static final String NODES = "node";
-    private static final int PORT = 9092;
+    static final int PORT = 9092;
     private static final Duration YEARS_10 = Duration.ofDays(3_650);
 
     private final Terminal terminal;
     private final Arguments given;
     private final Path folder = Path.of(NodeFolders.SECURE);
     private String password = "";
+    private boolean isFounded;
+    private FirstInvitation invitation;
 
     Securing(Terminal terminal, Arguments given) {
         this.terminal = terminal;
         this.given = given;
     }
 
-    static boolean isMeant(Arguments given) {
-        return given.has("--secure");
+    /// Invites two more nodes if this run has founded a cluster for several machines. Call it when the node is ready.
+    void inviteIfNew() {
+        FirstInvitation.forget();
+        if (isFounded && given.has("--listen")) invitation = FirstInvitation.open();
+    }
+
+    /// Returns null if this run has invited nobody.
+    FirstInvitation invitation() {
+        return invitation;
     }
 
     /// Returns the admin user's password if this run has generated it, or else an empty string.
@@ -76,7 +88,10 @@ final class Securing {
             return file.toString();
         }
         String host = given.get("--listen", "127.0.0.1");
-        if (host.indexOf(':') >= 0) throw given.grammar().misused("--secure needs a host name or an IPv4 address");
+        if (host.indexOf(':') >= 0) {
+            throw given.grammar().misused("a secure node needs a host name or an IPv4 address; with an IPv6 address,"
+                    + " give its name, or add --plaintext");
+        }
         int port = port(host);
         if (given.has("--listen")) FormerCluster.expectNone(host, port + 1, " --secure");
         password = NewUser.randomPassword();
@@ -85,6 +100,7 @@ final class Securing {
         clientFiles(host, port, authority).write(USER, password);
         var node = new NewNode(folder, 1, true, host, port, List.of(host + ":" + (port + 1)));
         node.found(settings(host, port, true), List.of(NewUser.credential(USER, password)));
+        isFounded = true;
         return file.toString();
     }
 
@@ -114,6 +130,7 @@ final class Securing {
         SecretFile.folder(folder);
         SecretFile.write(folder.resolve("ca.pem"), welcome.authority());
         SecretFile.write(folder.resolve("node.pem"), Authority.keyPem(keys) + welcome.certificate());
+        if (!welcome.metricsToken().isEmpty()) SecretFile.write(metricsToken(), welcome.metricsToken() + "\n");
         String host = accepted.address();
         var asNode = Map.of("security.protocol", "SSL", "ssl.keystore.type", "PEM",
                 "ssl.keystore.location", folder.resolve("node.pem").toString(), "ssl.truststore.type", "PEM",
@@ -177,6 +194,11 @@ final class Securing {
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:" + USER + ";User:CN=" + NODES);
         settings.put(AuditSettings.DIR.key(), InheritedSettings.auditDir(folder));
+        settings.put(BrokerSettings.MOLDAU_METRICS_TOKEN_FILE.key(), metricsToken().toString());
         return settings;
+    }
+
+    private Path metricsToken() {
+        return folder.resolve(MetricsAccess.FILE).toAbsolutePath();
     }
 }

@@ -2,18 +2,11 @@ package moldau.cli.server;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import moldau.base.tls.Authority;
-import moldau.cli.local.NewNode;
 import moldau.cli.local.NodeFile;
 import moldau.cli.local.SecretFile;
-import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Exit;
@@ -27,35 +20,23 @@ public final class ServerInvite {
     private static final int MINUTES = 15;
     private static final int MINUTES_MAX = 1_440;
     private static final int NODES_MAX = 100;
-    /// The settings that are sent to a joining node, because they must be equal on all nodes.
-    private static final List<String> SHARED = List.of("authorizer.class.name", "super.users",
-            "allow.everyone.if.no.acl.found", "sasl.enabled.mechanisms", "delegation.token.secret.key",
-            "ssl.principal.mapping.rules", "moldau.durability");
-    /// The prefixes of further shared settings. All nodes must accept the same OAuth tokens, and read the same user
-    /// name and groups from them.
-    private static final List<String> SHARED_PREFIXES = List.of("moldau.oidc.", "sasl.oauthbearer.");
 
-    private final SecureFolder folder = new SecureFolder();
-    private final Map<String, String> node;
-    private final Authority authority;
-    /// The subject name that all node certificates share.
-    private final String subject;
+    private final Inviter inviter;
 
     private ServerInvite() {
+        var folder = new SecureFolder();
         if (!folder.hasAuthority()) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE",
                     folder.file("ca.key") + " is missing here: only the first node has it")
                     .hint("invite there", "or copy the file to this node");
         }
-        this.node = folder.settings();
-        NodeFile running = NodeFile.read(node.getOrDefault("log.dirs", ""));
+        NodeFile running = NodeFile.read(folder.settings().getOrDefault("log.dirs", ""));
         if (running == null || running.isStarting() || running.process() == null) {
             throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
                     "the node in this directory is not running, so no other node could join")
                     .hint("start it", "moldau --secure");
         }
-        this.authority = folder.authority();
-        this.subject = folder.certificate("node.pem").getSubjectX500Principal().getName();
+        this.inviter = new Inviter(folder);
     }
 
     public static int run(Terminal terminal, List<String> words) {
@@ -79,13 +60,11 @@ public final class ServerInvite {
     }
 
     private int invite(Terminal terminal, Arguments given, int nodes, Duration life) {
-        String clients = endpoint("SASL_SSL");
-        String host = clients.substring(0, clients.lastIndexOf(':'));
-        int after = Integer.parseInt(clients.substring(host.length() + 1)) + 3;
-        int port = given.has("--port") ? given.integer("--port", 0, 1) : NewNode.freePorts(host, after);
-        try (var invitations = new Invitations(Clock.systemUTC(), authority, host, port)) {
+        String host = inviter.host();
+        int port = given.has("--port") ? given.integer("--port", 0, 1) : inviter.freePort();
+        try (Invitations invitations = inviter.listen(port)) {
             var tokens = new StringBuilder();
-            for (int i = 0; i < nodes; i++) tokens.append(invitations.invite(life).reveal()).append('\n');
+            for (int i = 0; i < nodes; i++) tokens.append(invitations.invite(life, 1).reveal()).append('\n');
             PrintStream out = terminal.out();
             out.println("Run this on " + (nodes == 1 ? "the next machine"
                     : "each machine") + " within " + life.toMinutes() + " minutes:");
@@ -105,9 +84,7 @@ public final class ServerInvite {
                         + (nodes == 1 ? "the node has" : "all nodes have")
                         + " joined. Ctrl-C withdraws the invitation.");
             }
-            invitations.serve((addresses, key) -> new JoinResponse(authority.pem(),
-                    authority.issue(Securing.wish(subject, addresses), key), endpoint("BROKERS"), shared(), user()),
-                    line -> say(out, line));
+            invitations.serve(inviter::welcome, line -> say(out, line));
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", host + ":" + port + ": " + e.getMessage());
         }
@@ -117,25 +94,5 @@ public final class ServerInvite {
     private static void say(PrintStream out, String line) {
         out.println(line);
         out.flush();
-    }
-
-    private Map<String, String> shared() {
-        var shared = new TreeMap<>(node);
-        shared.keySet().removeIf(key -> !SHARED.contains(key) && SHARED_PREFIXES.stream().noneMatch(key::startsWith));
-        return shared;
-    }
-
-    /// Returns the admin's `sasl.jaas.config`, so that commands also work on the new node; empty if it is unreadable.
-    private String user() {
-        Path file = folder.file("client.properties");
-        if (!Files.isReadable(file)) return "";
-        return SettingsFile.read(file.toString()).getOrDefault("sasl.jaas.config", "");
-    }
-
-    private String endpoint(String listener) {
-        for (String each : node.getOrDefault("listeners", "").split(",")) {
-            if (each.strip().startsWith(listener + "://")) return each.strip().substring(listener.length() + 3);
-        }
-        throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", "the node has no listener " + listener);
     }
 }

@@ -44,7 +44,7 @@ import org.slf4j.event.Level;
 /// node in this process, until TERM. Without a file it says what to type next.
 public final class ServerStart {
     private static final String USAGE = "moldau server start"
-            + " [FILE] [-c FILE | --secure | --listen host | --join host:port] [--set key=value]";
+            + " [FILE] [-c FILE | --secure | --listen host | --join host:port] [--plaintext] [--set key=value]";
 
     private ServerStart() {}
 
@@ -73,12 +73,13 @@ public final class ServerStart {
 
     static Grammar grammar() {
         return NodeOptions.grammar(USAGE)
-                .value("--listen", "host", "create a cluster that other machines can join at this address; its files"
-                        + " go to ./" + NodeFolders.JOINED)
-                .flag("--secure", "require TLS and a password; creates a CA and the user admin in ./"
-                        + NodeFolders.SECURE)
-                .value("--join", "host:port", "join the cluster of this node, or restart after joining; with --secure,"
-                        + " use the address that `moldau server invite` prints")
+                .value("--listen", "host", "create a cluster that other machines can join at this address")
+                .value("--join", "host:port", "join a cluster at the address that its first node or `moldau server"
+                        + " invite` prints, or restart after joining")
+                .flag("--secure", "require TLS and a password, with a CA and the user admin in ./" + NodeFolders.SECURE
+                        + "; the default for --listen and --join, except on loopback")
+                .flag("--plaintext", "with --listen or --join: no TLS and no login, so that whoever reaches the node"
+                        + " can read and change everything; its files go to ./" + NodeFolders.JOINED)
                 .value("--token-file", "file", "read the join token from this file (default: prompt for it)")
                 .value("--apply", "file", "apply this YAML file when the broker has started, as `moldau apply` does")
                 .flag("--format", "format empty log directories, with the cluster id in the variable CLUSTER_ID; a"
@@ -91,8 +92,9 @@ public final class ServerStart {
         LogStream.STANDARD_OUTPUT.choose();
         LogProvider.install();
         Map<String, String> environment = terminal.environment();
-        Securing securing = Securing.isMeant(given) ? new Securing(terminal, given) : null;
-        boolean isMade = securing != null || Joining.isMeant(given);
+        GeneratedNode generated = GeneratedNode.of(given, Path.of(""));
+        Securing securing = generated == GeneratedNode.SECURE ? new Securing(terminal, given) : null;
+        boolean isMade = generated != null;
         boolean isDevelopment = !isMade && NodeOptions.isDevelopment(given, environment);
         boolean isTold = !isDevelopment && !isMade;
         String file = NodeOptions.file(given);
@@ -113,6 +115,7 @@ public final class ServerStart {
                     .ifPresent(LoggerFactory.getLogger(ServerStart.class)::warn);
         }
         QuorumEntry.ifWished(server, file);
+        if (securing != null) securing.inviteIfNew();
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
         if (apply != null) apply.begin(server, isTold);
         return server;
@@ -120,8 +123,11 @@ public final class ServerStart {
 
     /// What would have to be passed over is not taken.
     private static void check(Arguments given) {
-        given.require("--token-file", "--secure");
+        given.exclude("--secure", "--plaintext");
+        given.exclude("--token-file", "--plaintext");
         given.require("--token-file", "--join");
+        if (!given.has("--join")) given.require("--plaintext", "--listen");
+        if (GeneratedNode.of(given, Path.of("")) == GeneratedNode.PLAINTEXT) given.require("--token-file", "--secure");
         if (NodeOptions.file(given) == null) return;
         for (String each : List.of("--secure", "--listen", "--join")) {
             if (given.has(each)) {
@@ -183,6 +189,7 @@ public final class ServerStart {
             LibraryWorld.reportFailuresTo((loop, bug) ->
                     server.node().containment().report(Containment.Part.SERVICE, "client " + loop, bug));
             ending.onSignal();
+            NodeJmx.openIfWanted(settings);
             // A node may wait long for its controller, and `server stop` must find it meanwhile.
             NodeFile.ofThisProcess(Version.text(), "").write(settings.metadataLogDir());
             // Commands look for the node's file as soon as its port answers, which is before the console is there.

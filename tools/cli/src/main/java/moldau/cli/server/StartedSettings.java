@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.broker.config.EnvironmentSettings;
-import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 
@@ -27,18 +26,14 @@ public final class StartedSettings {
         // Without /proc, our own directory is the best guess.
         Path directory = Files.exists(proc) ? proc.resolve("cwd") : Path.of("");
         Map<String, String> variables = variables(proc);
-        String file = file(given);
+        String file = GeneratedNode.of(given, directory) instanceof GeneratedNode generated ? generated.file()
+                : NodeOptions.file(given);
         var settings = new HashMap<>(file == null ? Map.of("node.id", "1", "process.roles", "broker,controller")
                 : SettingsFile.read(directory.resolve(file).toString(),
                         variables.isEmpty() ? System.getenv() : variables));
         if (!isScript || NodeOptions.file(given) == null) settings.putAll(EnvironmentSettings.read(variables));
         settings.putAll(given.pairs("--set"));
         return settings;
-    }
-
-    private static String file(Arguments given) {
-        if (Securing.isMeant(given)) return NodeFolders.SECURE + "/server.properties";
-        return Joining.isMeant(given) ? NodeFolders.JOINED + "/server.properties" : NodeOptions.file(given);
     }
 
     private static Map<String, String> variables(Path proc) {

@@ -91,11 +91,6 @@ public final class ClusterClients implements AutoCloseable {
         return Map.copyOf(settings);
     }
 
-    /// Whether the connections use TLS or SASL. A command that serves what it reads through them asks for a login too.
-    public boolean isSecured() {
-        return !settings().getOrDefault("security.protocol", "PLAINTEXT").strip().equalsIgnoreCase("PLAINTEXT");
-    }
-
     /// Closed with the cluster.
     public ClusterAdmin admin() {
         if (admin == null) {

@@ -10,6 +10,7 @@ import moldau.base.Endpoint;
 import moldau.base.metrics.Exposition;
 import moldau.base.metrics.Recent;
 import moldau.base.os.TokenFile;
+import moldau.base.settings.SecuritySettings;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
@@ -33,7 +34,8 @@ final class WriterMetrics {
         given.require(TOKEN_FILE, "--metrics");
         if (!given.has("--metrics")) return null;
         Endpoint at = address(given);
-        TokenFile token = given.has(TOKEN_FILE) || cluster.isSecured() ? token(terminal, given) : null;
+        TokenFile token = given.has(TOKEN_FILE) || SecuritySettings.isSecured(cluster.settings())
+                ? token(terminal, given) : null;
         Answerer metrics = call -> {
             if (token != null && !token.matches(call.bearerToken())) throw call.withoutToken("the writer's token file");
             call.send(200, Exposition.CONTENT_TYPE, Exposition.text(TableMetrics.of(writer.health()), new Recent(), 0)

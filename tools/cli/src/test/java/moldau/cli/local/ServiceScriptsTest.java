@@ -85,12 +85,20 @@ class ServiceScriptsTest {
     }
 
     @Test
-    void jmxIsOnlyForThisMachineByDefault() throws Exception {
+    void jmxStaysClosedUntilTheNodeKnowsWhetherItNeedsALogin() throws Exception {
         String options = run(START, Map.of("JMX_PORT", "9999"));
 
-        assertEquals("127.0.0.1", valueOf(JMX + "host", options));
-        assertEquals("false", valueOf(JMX + "authenticate", options));
-        assertEquals("9999", valueOf(JMX + "rmi.port", options));
+        assertEquals("9999", valueOf("-D" + JmxPort.PROPERTY, options));
+        assertFalse(options.contains(JMX), options);
+    }
+
+    @Test
+    void jmxIsOnlyForThisMachineByDefault() {
+        Map<String, String> properties = new JmxPort("9999", _ -> false).properties();
+
+        assertEquals("127.0.0.1", properties.get("com.sun.management.jmxremote.host"));
+        assertEquals("false", properties.get("com.sun.management.jmxremote.authenticate"));
+        assertEquals("9999", properties.get("com.sun.management.jmxremote.rmi.port"));
     }
 
     @ParameterizedTest

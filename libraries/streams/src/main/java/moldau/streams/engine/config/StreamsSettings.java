@@ -189,12 +189,20 @@ public final class StreamsSettings {
                             + "over its tasks; 0 turns the handover off."));
     public static final Setting<String> MOLDAU_QUERY_HOST =
             TABLE.add(ofString("moldau.query.host", "127.0.0.1").low()
-                    .note("The address of the HTTP endpoint for interactive queries. Anyone who reaches it can read "
-                            + "all stores."));
+                    .note("The address of the HTTP endpoint for interactive queries."));
+    public static final Setting<Boolean> MOLDAU_QUERY_OPEN =
+            TABLE.add(ofBoolean("moldau.query.open", false).low()
+                    .note("Whether anyone who reaches the HTTP endpoint for interactive queries may read all stores, "
+                            + "also on a network or with a secured cluster."));
     public static final Setting<Integer> MOLDAU_QUERY_PORT =
             TABLE.add(ofInt("moldau.query.port", -1).atLeast(-1).low()
                     .note("The port of the HTTP endpoint for interactive queries; 0 takes any free port, and -1 "
                             + "turns it off."));
+    public static final Setting<String> MOLDAU_QUERY_TOKEN_FILE =
+            TABLE.add(ofString("moldau.query.token.file", "").low()
+                    .note("The file with the bearer token for queries over HTTP, which all instances share; it is "
+                            + "created if it is missing. If this is empty and a token is needed, the file is "
+                            + "`APPLICATION_ID.token` in `state.dir`."));
     public static final Setting<Long> MOLDAU_SNAPSHOT_BYTES_PER_SECOND =
             TABLE.add(ofLong("moldau.snapshot.bytes.per.second", 256L << 20).atLeast(-1).low()
                     .note("Bytes of snapshots per second that an instance sends to all others together; -1 means no "

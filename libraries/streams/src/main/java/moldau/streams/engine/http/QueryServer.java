@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import moldau.base.os.TokenFile;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.store.CommittedReads;
@@ -47,26 +48,30 @@ public final class QueryServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueryServer.class);
     private static final String THREAD_NAME = "queries";
     private static final String EVENT_STREAM = "text/event-stream";
+    private static final String BEARER = "Bearer ";
     private static final int CALLS_AT_ONCE = 1_000;
     private static final int LISTENERS_MAX = 100;
 
     private final Server server;
-    private final PeerInstances peers = new PeerInstances();
+    /// Null if callers need no token.
+    private final TokenFile token;
     private final Set<String> names = ConcurrentHashMap.newKeySet();
     private final Semaphore listeners = new Semaphore(LISTENERS_MAX);
     private volatile boolean isEnding;
     private volatile StoreResponses pages;
     private QueryableInstance shown;
 
-    private QueryServer(Server server) {
+    private QueryServer(Server server, TokenFile token) {
+        this.token = token;
         this.server = server;
     }
 
     /// Binds the port. Queries fail with status 503 until [#show] is called.
     ///
     /// @param port 0 for any
+    /// @param token null if callers need none
     /// @throws IOException if it cannot listen there
-    public static QueryServer start(String host, int port) throws IOException {
+    public static QueryServer start(String host, int port, TokenFile token) throws IOException {
         Server server = new Server(VirtualThreads.areSupported() ? virtualThreads() : platformThreads());
         var configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
@@ -77,7 +82,7 @@ public final class QueryServer implements AutoCloseable {
         connector.setHost(host);
         connector.setPort(port);
         server.addConnector(connector);
-        QueryServer queries = new QueryServer(server);
+        QueryServer queries = new QueryServer(server, token);
         server.setHandler(queries.new Answering());
         try {
             InetAddress address = InetAddress.getByName(host);
@@ -113,7 +118,7 @@ public final class QueryServer implements AutoCloseable {
     public void show(QueryableInstance shown) {
         names.add(shown.self().host());
         this.shown = shown;
-        this.pages = new StoreResponses(shown, peers);
+        this.pages = new StoreResponses(shown, new PeerInstances(token));
     }
 
     @Override
@@ -190,6 +195,11 @@ public final class QueryServer implements AutoCloseable {
             throw new QueryRefusal(403, "these stores are not served under the host name " + host
                     + ": set application.server to the name that clients use");
         }
+        if (token != null && !token.matches(bearerToken(request))) {
+            response.getHeaders().put("WWW-Authenticate", "Bearer");
+            throw new QueryRefusal(401, "send the header `Authorization: Bearer TOKEN`. All instances need the same"
+                    + " token, in the file that moldau.query.token.file names");
+        }
         if (!request.getMethod().equals("GET")) throw new QueryRefusal(405, "stores are read-only: use GET");
         if (pages == null) throw new QueryRefusal(503, "the instance is starting");
         String[] path = decoded(Request.getPathInContext(request));
@@ -205,6 +215,13 @@ public final class QueryServer implements AutoCloseable {
         byte[] body = path.length == 2 ? pages.stores() : rows(request, path[2], key, asked);
         response.getHeaders().put("Content-Type", "application/json");
         Content.Sink.write(response, true, ByteBuffer.wrap(body));
+    }
+
+    /// Returns null if the request has none.
+    private static String bearerToken(Request request) {
+        String header = request.getHeaders().get("Authorization");
+        boolean isBearer = header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length());
+        return isBearer ? header.substring(BEARER.length()).strip() : null;
     }
 
     private byte[] rows(Request request, String store, String key, StoreRequest asked) {

@@ -1,12 +1,16 @@
 package moldau.streams.engine.run;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import moldau.base.Endpoint;
+import moldau.base.os.TokenFile;
+import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
@@ -25,9 +29,12 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.HostInfo;
 import moldau.streams.state.StoreBuilder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Serves this instance's stores over HTTP if `moldau.query.port` is set.
 final class QueryEndpoint implements QueryableInstance, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(QueryEndpoint.class);
     private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
 
     private final QueryServer server;
@@ -52,7 +59,7 @@ final class QueryEndpoint implements QueryableInstance, AutoCloseable {
                     "other instances need an address to query this one: set application.server to host:port");
         }
         try {
-            QueryServer server = QueryServer.start(host, port);
+            QueryServer server = QueryServer.start(host, port, token(settings, host));
             String bound = (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + server.port();
             return new QueryEndpoint(server, given.isEmpty() ? bound : given);
         } catch (IOException failure) {
@@ -63,6 +70,26 @@ final class QueryEndpoint implements QueryableInstance, AutoCloseable {
                     + " org.eclipse.jetty:jetty-server and tools.jackson.core:jackson-core to the program, or remove"
                     + " moldau.query.port.", missing);
         }
+    }
+
+    /// Stores hold the records of topics, so they need a token on a network, and wherever the cluster is secured.
+    ///
+    /// @return null if callers need none
+    private static TokenFile token(Settings settings, String host) {
+        String named = settings.get(StreamsSettings.MOLDAU_QUERY_TOKEN_FILE);
+        boolean isNeeded = !named.isEmpty() || !new Endpoint(host, 0).isLoopback()
+                || SecuritySettings.isSecured(settings.given());
+        if (!isNeeded || settings.get(StreamsSettings.MOLDAU_QUERY_OPEN)) return null;
+        var token = new TokenFile(!named.isEmpty() ? Path.of(named) : Path.of(settings.get(StreamsSettings.STATE_DIR),
+                settings.get(StreamsSettings.APPLICATION_ID) + ".token"));
+        try {
+            token.createIfMissing().read();
+        } catch (IOException failure) {
+            throw new StreamsException("Interactive queries over HTTP need a token in " + token.path() + ": " + failure
+                    + ". Set moldau.query.token.file to another file.", failure);
+        }
+        LOG.info("Queries over HTTP need the bearer token in {}, which all instances must share", token.path());
+        return token;
     }
 
     /// Returns the `host:port` that this instance advertises for queries, or an empty string.

@@ -10,33 +10,37 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import moldau.registry.connect.ConverterProperties;
+import moldau.registry.connect.RestAdmission;
 
-/// Gives a worker the converter for the registry's formats. It goes on the class path, so it is there whatever
-/// `plugin.path` says, and the worker does not search all of Moldau's jars at each start.
-final class ConverterJar {
+/// Gives a worker the converter for the registry's formats, and the login of its REST API. They go on the class path,
+/// so they are there whatever `plugin.path` says, and the worker does not search all of Moldau's jars at each start.
+final class WorkerJar {
     /// The class cannot be loaded in this process, which has no Connect.
     private static final String CONVERTER = "moldau.registry.connect.RegistryConverter";
 
-    private ConverterJar() {}
+    private WorkerJar() {}
 
     static void write(Path target) throws IOException {
         try (var out = new ZipOutputStream(Files.newOutputStream(target))) {
-            for (String each : List.of(CONVERTER, CONVERTER + "$OwnJars")) {
+            for (String each : List.of(CONVERTER, CONVERTER + "$OwnJars", RestProtection.EXTENSION,
+                    RestAdmission.class.getName(), RestAdmission.Verdict.class.getName())) {
                 String file = each.replace('.', '/') + ".class";
                 out.putNextEntry(new ZipEntry(file));
-                try (InputStream in = ConverterJar.class.getResourceAsStream("/" + file)) {
+                try (InputStream in = WorkerJar.class.getResourceAsStream("/" + file)) {
                     in.transferTo(out);
                 }
             }
             out.putNextEntry(new ZipEntry("META-INF/services/org.apache.kafka.connect.storage.Converter"));
             out.write((CONVERTER + "\n").getBytes(StandardCharsets.UTF_8));
+            out.putNextEntry(new ZipEntry("META-INF/services/org.apache.kafka.connect.rest.ConnectRestExtension"));
+            out.write((RestProtection.EXTENSION + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /// The JVM options by which the converter finds Moldau's jars and the worker's cluster.
     static List<String> options(Path workerFile) {
         try {
-            Path jar = Path.of(ConverterJar.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            Path jar = Path.of(WorkerJar.class.getProtectionDomain().getCodeSource().getLocation().toURI());
             return List.of("-D" + ConverterProperties.JARS + "=" + jar.getParent(),
                     "-D" + ConverterProperties.WORKER_FILE + "=" + workerFile);
         } catch (URISyntaxException impossible) {
