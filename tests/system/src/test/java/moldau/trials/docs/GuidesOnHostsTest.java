@@ -74,7 +74,8 @@ class GuidesOnHostsTest {
 
         client.run("echo cake | kcat -F login -b 10.0.0.2 -P -t orders -p 0 -X enable.idempotence=true");
         assertEquals(List.of("cake", "tea"),
-                client.run("kcat -F login -b 10.0.0.3 -C -t orders -c 2 -q -E").lines().sorted().toList());
+                client.run("kcat -F login -b 10.0.0.3 -C -t orders -c 2 -q -E 2> /dev/null").lines().sorted()
+                        .toList());
     }
 
     @Test

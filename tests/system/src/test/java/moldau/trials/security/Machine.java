@@ -15,6 +15,7 @@ public final class Machine implements AutoCloseable {
     private final Path home;
     private final List<Process> started = new ArrayList<>();
     private int outputs;
+    private List<String> jvmOptions = List.of();
 
     public Machine(Path home) {
         try {
@@ -47,6 +48,11 @@ public final class Machine implements AutoCloseable {
         }
     }
 
+    /// Applies to the nodes that are started from now on.
+    void giveNodes(String... options) {
+        jvmOptions = List.of(options);
+    }
+
     public Path file(String name) {
         return home.resolve(name);
     }
@@ -54,7 +60,7 @@ public final class Machine implements AutoCloseable {
     /// @param input what is typed while it runs
     public Running start(String input, String... words) throws IOException {
         boolean isNode = words.length == 0 || words[0].startsWith("-") || List.of(words).contains("start");
-        List<String> command = isNode ? JavaCommand.server(List.of(), words) : JavaCommand.tool(words);
+        List<String> command = isNode ? JavaCommand.server(jvmOptions, words) : JavaCommand.tool(words);
         Path out = home.resolve("said" + outputs++);
         Process process = new ProcessBuilder(command).directory(home.toFile())
                 .redirectErrorStream(true).redirectOutput(out.toFile()).start();

@@ -3,10 +3,13 @@ package moldau.trials.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,6 +21,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 import moldau.trials.kit.FreePort;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +61,10 @@ class SecureStartTest {
     @Test
     void oneFlagMakesANodeThatOnlyUsersComeInTo() throws Exception {
         int port = FreePort.next();
+        int jmxPort = FreePort.next();
+        machine.giveNodes("-Dmoldau.jmx.port=" + jmxPort, "-Djdk.attach.allowAttachSelf=true");
         String first = start(port);
+        jmxHasOneUserWhoCanOnlyRead(jmxPort);
         Matcher password = PASSWORD.matcher(first);
         assertTrue(password.find(), first);
         onlyItsOwnerReads();
@@ -137,6 +148,18 @@ class SecureStartTest {
                 .redirectOutput(out.toFile()).start();
         if (!client.waitFor(90, TimeUnit.SECONDS)) client.destroyForcibly();
         assertTrue(Files.readString(out).contains("clicks"), String.join(" ", command) + ": " + Files.readString(out));
+    }
+
+    private void jmxHasOneUserWhoCanOnlyRead(int port) throws Exception {
+        var address = new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:" + port + "/jmxrmi");
+        assertThrows(SecurityException.class, () -> JMXConnectorFactory.connect(address));
+        String[] login = {"monitor", Files.readString(home.resolve("moldau-secure/data/jmx.password")).strip()};
+        try (JMXConnector jmx = JMXConnectorFactory.connect(address, Map.of(JMXConnector.CREDENTIALS, login))) {
+            MBeanServerConnection beans = jmx.getMBeanServerConnection();
+            assertFalse(beans.queryNames(new ObjectName("kafka.server:*"), null).isEmpty());
+            var diagnosis = ManagementFactory.getPlatformMXBean(beans, HotSpotDiagnosticMXBean.class);
+            assertThrows(SecurityException.class, () -> diagnosis.dumpHeap("heap.hprof", true));
+        }
     }
 
     private void onlyItsOwnerReads() throws IOException {
