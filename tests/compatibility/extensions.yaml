@@ -945,6 +945,10 @@ sections:
         since: 0.6.0
         purpose: The leader epochs of the changelogs, which reveal a truncation.
         apache: It ignores it.
+      - names: [<application.id>.token]
+        since: 2.0.0
+        purpose: The generated bearer token for queries over HTTP, directly in `state.dir`.
+        apache: It ignores it.
       - names: [global/moldau-outdated]
         since: 0.7.0
         purpose: Global stores may have missed tombstones. The next start rebuilds them.
@@ -975,4 +979,5 @@ others: [
   .entity., .heartbeat.interval.ms, .key.file, .s., .serde., moldau.broker., moldau.client., moldau.client.events,
   moldau.client.events., moldau.connect.jars, moldau.connect.worker.file, moldau.given.objects, moldau.log,
   moldau.server, moldau.streams., moldau.streams.assignor, moldau.swap., moldau.table.round.bytes,
+  moldau.jmx.port, moldau.rest.hosts, moldau.rest.password, moldau.rest.password.file,
   ]

@@ -45,6 +45,7 @@ public record ClusterLayout(
         settings.put("moldau.share.kafka.defaults", "true");
         settings.put("moldau.group.initial.offsets.enable", "false");
         if (node.isBroker) settings.put("moldau.metrics.listeners", node.metricsListener());
+        settings.put("moldau.metrics.open", "true");
         if (sasl) settings.putAll(guarded());
         properties.forEach((key, value) -> settings.put(key, String.valueOf(value)));
         settings.putAll(own.getOrDefault(node.id, Map.of()));
