@@ -62,7 +62,7 @@ refuse_a_stranger() {
   } > "$WORK/stranger" || true
   ! grep -E 'hello|kafka_server|greetings-0' "$WORK/stranger" || fail "a pod without credentials has got that"
   [ "$(grep -c '^error.* M-' "$WORK/stranger")" = 5 ] || fail "not every attempt was refused: $(cat "$WORK/stranger")"
-  ! stranger nc -z -w 5 "$node" 9080 < /dev/null || fail "the console can be reached from another pod"
+  ! stranger nc -z -w 5 "$node" 9080 < /dev/null 2> /dev/null || fail "the console can be reached from another pod"
   k get networkpolicy moldau > /dev/null
   # This proves that the logins alone have kept the pod out.
   stranger nc -z -w 5 "$node" 9093 < /dev/null || fail "something enforces the NetworkPolicy"
