@@ -14,20 +14,18 @@ final class PageName {
     /// Matches path segments that a secret token tends to follow, such as `login`, `password_resets` and `magic-link`.
     private static final Pattern BEFORE_TOKEN = Pattern.compile(
             "(?i)(?:[a-z]+[-_]){0,2}(?:(?:" + TOKEN_WORDS + ")s?){1,2}(?:link|email|account|(?:[-_][a-z]+){1,2})?");
-    /// Matches a UUID or a long random string. Hyphenated words, such as an article's slug, do not match.
-    private static final Pattern TOKEN = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"
-            + "|(?![a-z]+\\d?-[a-z]+-)(?=.*[\\dA-Z])[\\w.=:+~-]{16,}");
 
     private PageName() {}
 
-    static String of(String path) {
+    /// @param keepsCodes whether codes name pages here, so that only those after a word such as `reset` are secrets
+    static String of(String path, boolean keepsCodes) {
         String[] segments = PARAMETERS.matcher(withoutFragmentFields(path)).replaceAll("")
                 .splitWithDelimiters("[/#]", -1);
         boolean expectsToken = false;
         for (int i = 0; i < segments.length; i++) {
             String each = segments[i];
-            if (expectsToken && TOKEN.matcher(each).matches() || WEB_TOKEN.matcher(each).find()
-                    || MAIL_ADDRESS.matcher(each).matches()) {
+            boolean isSecret = expectsToken ? RandomText.mayBeCode(each) : !keepsCodes && RandomText.isCode(each);
+            if (isSecret || WEB_TOKEN.matcher(each).find() || MAIL_ADDRESS.matcher(each).matches()) {
                 segments[i] = HIDDEN;
             }
             expectsToken |= BEFORE_TOKEN.matcher(each).matches();

@@ -16,24 +16,36 @@ public final class PageRules {
     private final List<String> parameters;
     private final List<String> excludedPages;
     private final Networks excludedAddresses;
+    private final List<String> pagesWithIds;
 
     /// @param parameters of the query that are part of a page's name
     /// @param excludedPages see [PagePattern]
     /// @param excludedAddresses addresses, or networks such as `10.0.0.0/8`
     /// @throws IllegalArgumentException if one has another form
     public PageRules(List<String> parameters, List<String> excludedPages, List<String> excludedAddresses) {
+        this(parameters, excludedPages, excludedAddresses, List.of());
+    }
+
+    /// @param pagesWithIds the paths in which a random code is a page's name and no secret; see [PagePattern]
+    public PageRules(List<String> parameters, List<String> excludedPages, List<String> excludedAddresses,
+            List<String> pagesWithIds) {
         for (String each : parameters) {
             if (each.matches("[\\w.-]{1,50}")) continue;
             throw new IllegalArgumentException("a page parameter is a name such as id, not '" + each + "'");
         }
-        for (String each : excludedPages) {
+        this.parameters = List.copyOf(parameters);
+        this.excludedPages = paths(excludedPages, "an excluded path");
+        this.excludedAddresses = new Networks(excludedAddresses, "an excluded address");
+        this.pagesWithIds = paths(pagesWithIds, "a path with ids");
+    }
+
+    private static List<String> paths(List<String> patterns, String what) {
+        for (String each : patterns) {
             if (each.matches("([a-z0-9-]+(\\.[a-z0-9-]+)+)?/[^*]*\\*?")) continue;
-            throw new IllegalArgumentException("an excluded path looks like /login, /admin/* or test.example.com/*,"
+            throw new IllegalArgumentException(what + " looks like /login, /admin/* or test.example.com/*,"
                     + " not '" + each + "'");
         }
-        this.parameters = List.copyOf(parameters);
-        this.excludedPages = List.copyOf(excludedPages);
-        this.excludedAddresses = new Networks(excludedAddresses, "an excluded address");
+        return List.copyOf(patterns);
     }
 
     List<String> parameters() {
@@ -47,9 +59,11 @@ public final class PageRules {
         for (Map.Entry<String, String> each : new TreeMap<>(PageAddress.fields(page.query())).entrySet()) {
             boolean counts = parameters.contains(each.getKey())
                     || NUMBERED.contains(each.getKey()) && each.getValue().matches("\\d{1,9}");
-            if (counts) query.add(each.getKey() + "=" + PageName.of(each.getValue()));
+            if (counts) query.add(each.getKey() + "=" + PageName.of(each.getValue(), true));
         }
-        return (isSubdomain ? page.host() : "") + PageName.of(page.path()) + query;
+        String whole = (page.host().isEmpty() ? site : page.host()) + page.path();
+        boolean hasIds = pagesWithIds.stream().anyMatch(each -> PagePattern.matches(each, whole));
+        return (isSubdomain ? page.host() : "") + PageName.of(page.path(), hasIds) + query;
     }
 
     boolean excludes(Anonymizer.PageRequest request) {

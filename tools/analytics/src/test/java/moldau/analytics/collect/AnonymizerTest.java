@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import moldau.analytics.count.PageView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,7 +106,7 @@ class AnonymizerTest {
                 "/password-reset/7/9f86d081884c7d659a2f /password-reset/7/(hidden)")) {
             assertEquals(each.split(" ")[1], view(each.split(" ")[0], "").page());
         }
-        for (String each : List.of("/#/inbox/7", "/commit/9f86d081884c7d659a2f", "/@ann", "/npm/vue@3.5.0", "/a=b/",
+        for (String each : List.of("/#/inbox/7", "/@ann", "/npm/vue@3.5.0", "/a=b/",
                 "/token/how-to-choose-one-in-2026")) {
             assertEquals(each, view(each, "").page());
         }
@@ -120,7 +122,45 @@ class AnonymizerTest {
                 assertEquals(link.formatted("(hidden)"), view(link.formatted(token), "").page());
             }
         }
-        for (String each : List.of("/authors/9f86d081884c7d659a2f", "/auth/oauth2-client-credentials", "/login/help")) {
+        for (String each : List.of("/auth/oauth2-client-credentials", "/login/help")) {
+            assertEquals(each, view(each, "").page());
+        }
+    }
+
+    @Test
+    void aRandomCodeIsHiddenInAnyPathUnlessItIsSaidToBeAnId() throws IOException {
+        for (String code : List.of("9f86d081884c7d659a2f", "Zr8yQw3LmN1vXk2pT7aB", "k3j9x0q7m2v8b1n5z4c6",
+                "abcdefab-cdef-4bcd-8fab-0123456789ab", "dGhpcyBpcyBhIHNlY3JldA==", "01ARZ3NDEKTSV4RRFFQ69G5FAV")) {
+            assertEquals("/download/(hidden)/report", view("/download/" + code + "/report", "").page(), code);
+        }
+        var rules = new PageRules(List.of(), List.of(), List.of(), List.of("/commit/*", "/authors/*"));
+        for (String each : List.of("/commit/9f86d081884c7d659a2f", "/authors/9f86d081884c7d659a2f")) {
+            assertEquals(each, rules.name("shop.example", PageAddress.parse(each)));
+        }
+        assertEquals("/commit/reset/(hidden)",
+                rules.name("shop.example", PageAddress.parse("/commit/reset/9f86d081884c7d659a2f")));
+    }
+
+    @Test
+    void nearlyAllGeneratedTokensAreHidden() {
+        var random = new Random(1);
+        int kept = 0;
+        for (int i = 0; i < 10_000; i++) {
+            var bytes = new byte[16 + i % 17];
+            random.nextBytes(bytes);
+            if (!RandomText.isCode(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes))) kept++;
+        }
+        assertTrue(kept < 100, kept + " of 10000 are kept");
+    }
+
+    @Test
+    void ordinaryPagesKeepTheirNames() throws IOException {
+        for (String each : List.of("/docs/auth/oauth2-configuration", "/blog/password/10-tips-for-strong-passwords",
+                "/wiki/List_of_HTTP_status_codes", "/api/AbstractSingletonProxyFactoryBean.html", "/login/2fa-setup-2026",
+                "/api/XMLHttpRequestEventTarget", "/news/2026-01-09-release-2.0.0", "/p/iphone-15-pro-256gb-5g",
+                "/de/Donaudampfschifffahrtsgesellschaft", "/status/1745123456789012345", "/auth/SingleSignOnWithSAML2",
+                "/blog/k8s-on-ec2-with-s3-and-i18n", "/files/moldau-2.0.0-linux-x86_64", "/api/getElementsByTagNameNS",
+                "/blog/why-we-left-the-cloud-3f9a1c7be204", "/shop/Samsung-Galaxy-S24-SM-S921B-128GB")) {
             assertEquals(each, view(each, "").page());
         }
     }

@@ -68,6 +68,8 @@ final class AnalyticsOptions {
                 .value("--exclude-path", "path", "pages that are not counted, such as /admin/*; can be repeated")
                 .value("--exclude-address", "network",
                         "visitors who are not counted, such as 192.0.2.0/24; can be repeated")
+                .value("--id-path", "path",
+                        "pages whose names have a random id that is no secret, such as /commit/*; can be repeated")
                 .value("--page-parameter", "name", "a query parameter that tells pages apart; can be repeated")
                 .value("--follow", "[site=]file", "an access log to read as it grows; can be repeated")
                 .flag("--import", "import the access logs, each written as [site=]file, and exit")
@@ -104,7 +106,7 @@ final class AnalyticsOptions {
                 given.has("--country-file") ? CountryFile.open(Path.of(given.get("--country-file", "")))
                         : CountryFile.NONE,
                 new PageRules(commaSeparated("--page-parameter"), commaSeparated("--exclude-path"),
-                        commaSeparated("--exclude-address")));
+                        commaSeparated("--exclude-address"), commaSeparated("--id-path")));
     }
 
     private ZoneId zone() {
