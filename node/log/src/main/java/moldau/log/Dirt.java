@@ -30,10 +30,12 @@ record Dirt(long from, long upTo, double ratio, long rewriteFrom) {
         LogSettings.Compaction compaction = log.settings().compaction();
         boolean needsNewest = compaction.lagMsMin() > 0;
         boolean needsFirst = compaction.lagMsMax() < Long.MAX_VALUE;
-        if (!needsNewest && !needsFirst) return null;
+        if (!needsNewest && !needsFirst && !compaction.hasDefaultLag()) return null;
         for (int i = Math.max(0, log.segments.floor(log.cleanEnd())); i < log.segments.count() - 1; i++) {
             Segment segment = log.segments.get(i);
-            if (needsNewest && !segment.knowsNewestMs() || needsFirst && !segment.knowsFirstTimestamp()) {
+            boolean lacksArrival = compaction.hasDefaultLag() && !segment.isLost() && !segment.knowsModifiedMs();
+            if (lacksArrival || needsNewest && !segment.knowsNewestMs()
+                || needsFirst && !segment.knowsFirstTimestamp()) {
                 return new TimestampSurvey(log, i);
             }
         }
@@ -67,6 +69,8 @@ record Dirt(long from, long upTo, double ratio, long rewriteFrom) {
             else cleanBytes += segment.size(bench);
             overdue |= isDirty && compaction.lagMsMax() < Long.MAX_VALUE
                 && segment.firstTimestamp(bench) < nowMs - compaction.lagMsMax();
+            overdue |= isDirty && segment.knowsModifiedMs()
+                && compaction.isPastDefaultLag(segment.modifiedMs(bench), nowMs);
         }
         if (dirtyBytes == 0 || upTo <= from) return null;
         double ratio = (double) dirtyBytes / (cleanBytes + dirtyBytes);

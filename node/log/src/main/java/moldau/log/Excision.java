@@ -10,7 +10,6 @@ import moldau.base.fault.DiskFault;
 /// A copy without those bytes replaces the file, so a crash leaves one of the two. The bytes are appended to a
 /// `.log.corrupt` file, for whoever wants to save records from them.
 final class Excision {
-    private static final String CORRUPT = ".log.corrupt";
     private static final int PIECE_BYTES = 1 << 20;
 
     private final Workbench bench;
@@ -31,7 +30,7 @@ final class Excision {
         }
         Path temporary = segment.path(SegmentFiles.LOG + SmallFile.TEMPORARY);
         try (Disk.File copy = disk.open(temporary, Disk.Mode.CREATE);
-                Disk.File corrupt = disk.open(segment.path(CORRUPT), Disk.Mode.WRITE)) {
+                Disk.File corrupt = disk.open(segment.path(SetAsideFiles.CORRUPT), Disk.Mode.WRITE)) {
             append(0, from, copy);
             append(to, size, copy);
             copy.sync();

@@ -69,6 +69,7 @@ public final class Log {
     private final Health health = new Health(this);
     private final LogTier tier = new LogTier(this);
     private final Losses losses = new Losses(this);
+    final SetAsideFiles setAside = new SetAsideFiles(this);
     private final Purges purges = new Purges(this);
     private final EpochNote epochNote = new EpochNote(this);
     private final ResumePoints resumePoints = new ResumePoints(this);

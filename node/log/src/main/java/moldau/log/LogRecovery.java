@@ -262,6 +262,7 @@ final class LogRecovery {
     private int excise(Segment segment, Resumption resumption, int size) {
         int good = segment.size(bench);
         new Excision(bench, segment).remove(good, resumption.position, size);
+        scene.names.add(segment.path(SetAsideFiles.CORRUPT).name());
         if (resumption.position == size) segment.seal(bench, resumption.offset);
         log.losses().lost(endOffset, resumption.offset, "they were corrupt, and it has no other replica");
         return size - (resumption.position - good);

@@ -82,19 +82,32 @@ public record LogSettings(
     /// @param lagMsMax records older than this force a cleaning
     /// @param deleteRetentionMs how long a removable tombstone or marker stays
     /// @param goesByStreamTime whether `lagMsMin` counts back from the log's newest record, if that is in the past
+    /// @param hasDefaultLag whether nobody has set `lagMsMax`, so that [#DEFAULT_LAG_MS] applies
     public record Compaction(double dirtyRatioMin, long lagMsMin, long lagMsMax,
-        long deleteRetentionMs, boolean goesByStreamTime) {
+        long deleteRetentionMs, boolean goesByStreamTime, boolean hasDefaultLag) {
+        /// A value that was erased must not stay for ever in a log that is never dirty enough. This counts from a
+        /// segment's last write, or else records with old timestamps would have their log rewritten at each check.
+        public static final long DEFAULT_LAG_MS = 14 * DAY_MS;
         public static final Compaction DEFAULT = new Compaction(0.5, 0, Long.MAX_VALUE, DAY_MS);
 
         public Compaction(double dirtyRatioMin, long lagMsMin, long lagMsMax, long deleteRetentionMs) {
-            this(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs, false);
+            this(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs, false, false);
         }
 
         /// The same for a changelog of Streams. A versioned store keeps its history in stream time, and relies on
         /// `lagMsMin` for that. Later compaction breaks no promise, unless somebody has set a deadline.
         public Compaction ofChangelog() {
             return new Compaction(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs,
-                lagMsMin > 0 && lagMsMax == Long.MAX_VALUE);
+                lagMsMin > 0 && lagMsMax == Long.MAX_VALUE, hasDefaultLag);
+        }
+
+        public Compaction withDefaultLag() {
+            return new Compaction(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs, goesByStreamTime, true);
+        }
+
+        /// Whether what has arrived at `wallMs` has waited longer than [#DEFAULT_LAG_MS] allows.
+        public boolean isPastDefaultLag(long wallMs, long nowMs) {
+            return hasDefaultLag && wallMs < nowMs - DEFAULT_LAG_MS;
         }
 
         /// The time from which `lagMsMin` counts back.

@@ -10,7 +10,6 @@ import moldau.log.OpeningAction.OnCut;
 
 /// Cuts off what an [Opening] does not take for a part of the log, and keeps it in `.log.cut` files, for people.
 final class Offcuts {
-    private static final String SUFFIX = ".log.cut";
     private static final int PIECE_BYTES = 1 << 20;
 
     private final OpeningScene scene;
@@ -48,7 +47,7 @@ final class Offcuts {
         Disk.File from = bench.reading(segment.log);
         ByteBuffer piece = ByteBuffer.allocate(Math.min(size - good, PIECE_BYTES));
         ByteBuffer zeros = ByteBuffer.allocate(piece.capacity());
-        try (Disk.File aside = scene.disk.open(segment.path(SUFFIX), Disk.Mode.CREATE)) {
+        try (Disk.File aside = scene.disk.open(asideOf(segment), Disk.Mode.CREATE)) {
             for (long at = good; at < size; at += piece.capacity()) {
                 from.read(at, piece.clear());
                 // A segment that Apache Kafka has preallocated ends with up to a gigabyte of zeros.
@@ -62,6 +61,12 @@ final class Offcuts {
         scene.log.durable().directoryChanged();
     }
 
+    private Path asideOf(Segment segment) {
+        Path path = segment.path(SetAsideFiles.CUT);
+        scene.names.add(path.name());
+        return path;
+    }
+
     /// Takes the segments from index `from` on out of the log.
     void cutSegments(int from) {
         assert from > 0 : "the log would have no segment";
@@ -71,7 +76,7 @@ final class Offcuts {
             Segment dropped = segments.active();
             scene.log.snapshots.retire(scene.disk, dropped.baseOffset, files);
             dropped.closeFiles(bench);
-            if (scene.disk.exists(dropped.log.path)) scene.disk.rename(dropped.log.path, dropped.path(SUFFIX));
+            if (scene.disk.exists(dropped.log.path)) scene.disk.rename(dropped.log.path, asideOf(dropped));
             dropped.retire(bench, files);
             segmentCount++;
             segments.removeLast();

@@ -107,6 +107,7 @@ final class Opening {
         seals.sealAll();
         log.purges().opened(scene.names, hints.cleanEnd());
         log.epochNote().opened(scene.names);
+        log.setAside.opened(disk, scene.names);
         log.losses().opened();
         log.losses().compareEnd(hints);
         if (lacksLastSegment) log.losses().lacksFlushedEnd("its last segment is missing");

@@ -22,7 +22,7 @@ public final class Retention {
 
     /// What one slice has done.
     ///
-    /// @param removal files to be deleted later; null if no segment has left
+    /// @param removal files to be deleted later; null if there are none
     /// @param hasMore whether another slice may find more to do
     /// @param read what that slice needs first, or null
     /// @param awaitsFlush whether expired segments stay until the next flush has written a snapshot of their producers
@@ -56,7 +56,15 @@ public final class Retention {
         if (isActiveOverdue(nowMs)) log.roll(nowMs);
         Removal removal = settings.tiering().movesOut() ? removeCopied(nowMs) : removeExpired(nowMs);
         boolean awaitsFlush = waiting > 0 && log.snapshots.hasUntried();
-        return new Slice(removal, read != null || retired == Segments.RETIRED_PER_TURN, read, awaitsFlush);
+        return new Slice(withSetAside(removal, nowMs), read != null || retired == Segments.RETIRED_PER_TURN, read, awaitsFlush);
+    }
+
+    private Removal withSetAside(Removal ofSegments, long nowMs) {
+        List<Path> expired = log.setAside.takeExpired(nowMs);
+        if (expired.isEmpty()) return ofSegments;
+        var files = new ArrayList<>(expired);
+        if (ofSegments != null) files.addAll(ofSegments.files());
+        return new Removal(bench.disk, files, settings.fileDeleteDelayMs());
     }
 
     /// As [Log#isRolledByRetention].
@@ -90,9 +98,12 @@ public final class Retention {
     /// Compaction never touches the active segment, so a log that gets no more records would miss its deadline.
     private boolean isActiveOverdue(long nowMs) {
         Segment active = segments.active();
-        long lagMsMax = settings.compaction().lagMsMax();
-        return settings.compacts() && lagMsMax < Long.MAX_VALUE && active.size(bench) > 0
-                && log.endOffset() <= log.highWatermark() && active.firstTimestamp(bench) < nowMs - lagMsMax;
+        if (!settings.compacts() || active.size(bench) == 0 || log.endOffset() > log.highWatermark()) return false;
+        LogSettings.Compaction compaction = settings.compaction();
+        if (compaction.lagMsMax() < Long.MAX_VALUE) return active.firstTimestamp(bench) < nowMs - compaction.lagMsMax();
+        // The timestamp is in memory, and spares most logs the look at their file.
+        return compaction.hasDefaultLag() && compaction.isPastDefaultLag(active.firstTimestamp(bench), nowMs)
+                && compaction.isPastDefaultLag(active.modifiedMs(bench), nowMs);
     }
 
     /// The start offset rises at once, so that clients do not notice if the files have to wait for a snapshot.

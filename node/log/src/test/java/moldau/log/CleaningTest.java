@@ -446,6 +446,25 @@ final class CleaningTest {
     }
 
     @Test
+    void withoutADeadlineAnErasedValueGoesTwoWeeksAfterTheLastWrite() {
+        var neverDirty = new LogSettings.Compaction(1, 0, Long.MAX_VALUE, DELAY);
+        log.settings(COMPACTED.withCompaction(neverDirty.withDefaultLag()));
+        put("a=1");
+        put("a=2");
+        long earlyMs = log.segments.active().modifiedMs(log.bench()) + LogSettings.Compaction.DEFAULT_LAG_MS;
+        long dueMs = earlyMs + NOW;
+        assertFalse(log.isRolledByRetention(earlyMs));
+        assertTrue(log.isRolledByRetention(dueMs));
+        roll();
+        while (log.dirtRead() instanceof LogRead read) read.runAndFinish();
+        assertNull(log.cleaning(LIMITS, earlyMs));
+
+        clean(dueMs);
+
+        assertEquals(List.of("1:a=2"), content(log));
+    }
+
+    @Test
     void aChangelogWithADeadlineIsCompactedByTheClock() {
         log.settings(COMPACTED.withCompaction(new LogSettings.Compaction(0, 500, 600, DELAY).ofChangelog()));
         put("a=1");

@@ -49,6 +49,25 @@ final class LogRecoveryTest {
     }
 
     @Test
+    void cutBytesGoOnlyWhenRetentionWouldHaveTakenThem() {
+        append(log, "a");
+        append(log, "b");
+        file("00000000000000000000.log").truncate(2 * 69 - 7);
+        Log again = recovered();
+        again.highWatermark(again.endOffset());
+        Path cut = again.directory().child("00000000000000000000.log.cut");
+        long lateMs = Math.max(NOW, file(cut.name()).modifiedWallMs()) + SMALL.retentionMs() + 1;
+
+        again.settings(SMALL.withCleanup(false, true));
+        assertNull(again.removeOld(lateMs), "compaction would have kept them");
+        again.settings(SMALL);
+        assertNull(again.removeOld(lateMs, _ -> 0), "a reader holds retention back");
+        again.removeOld(lateMs).run();
+
+        assertFalse(disk.exists(cut));
+    }
+
+    @Test
     void aFlippedBitEndsTheLogThere() {
         for (int i = 0; i < 20; i++) append(log, "v" + i);
         disk.flipBit(log.directory().child("00000000000000000005.log"), 100, 3);

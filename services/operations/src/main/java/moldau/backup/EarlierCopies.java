@@ -1,5 +1,6 @@
 package moldau.backup;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +39,14 @@ final class EarlierCopies {
     ///
     /// @param tombstoneMs `delete.retention.ms`
     /// @param lagMsMax `max.compaction.lag.ms`
-    record Compaction(long tombstoneMs, long lagMsMax) {}
+    record Compaction(long tombstoneMs, long lagMsMax) {
+        /// Stands in for no limit, so that an erased value leaves the backups too.
+        private static final long DEFAULT_LAG_MS = Duration.ofDays(14).toMillis();
+
+        Compaction {
+            if (lagMsMax == Long.MAX_VALUE) lagMsMax = DEFAULT_LAG_MS;
+        }
+    }
 
     /// @param begun says which backup is running, and of which topics
     /// @param isFull whether nothing of a complete backup is used

@@ -113,6 +113,9 @@ public final class Configs implements TopicTuning.Source {
         LogSettings log = TopicConfigs.log(topic).withMirroring(isOrWasMirrored)
                 .withRetentionAge(TopicConfigs.retentionAge(layers, overrides, topic))
                 .withProducerExpirationMs(layers.effective().get(BrokerLogSettings.PRODUCER_ID_EXPIRATION_MS));
+        if (TopicConfigs.isUnset(TopicSettings.MAX_COMPACTION_LAG_MS.key(), layers, overrides)) {
+            log = log.withCompaction(log.compaction().withDefaultLag());
+        }
         // Without a tier no segment would ever be copied, and so none would expire.
         if (log.tiering().isOn() && TierStoreSettings.place(layers.effective()) == TierStoreSettings.Place.NOWHERE) {
             log = log.withTiering(log.tiering().withoutCopies());

@@ -69,7 +69,11 @@ public final class TopicConfigs {
 
     /// Whether one of the [InternalTopics] goes by [InternalTopics#DELETE_RETENTION_MS].
     static boolean hasDefaultDeleteRetention(ConfigLayers layers, Map<String, String> overrides) {
-        String key = TopicSettings.DELETE_RETENTION_MS.key();
+        return isUnset(TopicSettings.DELETE_RETENTION_MS.key(), layers, overrides);
+    }
+
+    /// Whether neither the topic nor the node has a value for a topic's setting.
+    static boolean isUnset(String key, ConfigLayers layers, Map<String, String> overrides) {
         return !overrides.containsKey(key) && !layers.effective().isGiven(TopicSettings.INHERITANCE.ofNode(key));
     }
 

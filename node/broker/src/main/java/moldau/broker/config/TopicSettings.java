@@ -68,7 +68,8 @@ public final class TopicSettings {
                     .note("A record stays as it is for at least this time."));
     public static final Setting<Long> MAX_COMPACTION_LAG_MS =
             inherited("log.cleaner.max.compaction.lag.ms", ofLong("max.compaction.lag.ms", Long.MAX_VALUE).atLeast(1)
-                    .note("A record is compacted at the latest after this time."));
+                    .note("A record is compacted at the latest after this time. Unless it is set, a segment is "
+                            + "compacted 14 days after its last write."));
     public static final Setting<Long> FILE_DELETE_DELAY_MS =
             inherited("log.segment.delete.delay.ms", ofLong("file.delete.delay.ms", 60_000).atLeast(0)
                     .note("How long a deleted file stays on disk under another name."), Setting::high);

@@ -61,7 +61,8 @@ public final class TierCompaction implements AutoCloseable {
             bytes += each.bytes();
             if (isClean(each)) continue;
             dirtyBytes += each.bytes();
-            isOverdue |= nowMs - each.segment().newestMs() > rules.lagMsMax();
+            isOverdue |= nowMs - each.segment().newestMs() > rules.lagMsMax()
+                    || rules.isPastDefaultLag(each.segment().begunMs(), nowMs);
         }
         boolean pays = isOverdue || dirtyBytes > rules.dirtyRatioMin() * bytes;
         return pays ? new TierCompaction(reader, map, pieces, settings) : null;

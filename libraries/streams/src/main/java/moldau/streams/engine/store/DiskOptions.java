@@ -1,5 +1,6 @@
 package moldau.streams.engine.store;
 
+import java.time.Duration;
 import java.util.Map;
 import moldau.client.common.config.NamedClass;
 import moldau.streams.StreamsConfig;
@@ -21,6 +22,8 @@ final class DiskOptions {
     private static final long WRITE_BUFFER_BYTES = 16L << 20;
     private static final long BLOCK_CACHE_BYTES = 50L << 20;
     private static final long BLOCK_BYTES = 4096;
+    /// Files of this age are rewritten, so that deleted values leave the disk.
+    private static final long REWRITE_SECONDS = Duration.ofDays(14).toSeconds();
     private static final int BLOOM_BITS = 10;
     /// The size of a memtable's Bloom filter, as a fraction of the write buffer.
     private static final double MEMORY_BLOOM_SHARE = 0.02;
@@ -79,6 +82,7 @@ final class DiskOptions {
         given.setCompressionType(CompressionType.NO_COMPRESSION);
         isCompressionChosen = false;
         given.setCompactionStyle(CompactionStyle.UNIVERSAL);
+        given.setPeriodicCompactionSeconds(REWRITE_SECONDS);
         given.setMaxWriteBufferNumber(3);
         if (statistics != null) given.setStatistics(statistics);
         given.setCreateIfMissing(true);
