@@ -742,6 +742,11 @@ sections:
         since: 0.4.0
         purpose: The response has a broker's report on its mirrors.
         apache: It reports no such setting.
+      - names: [DescribeConfigs for `moldau.registry.addresses`]
+        code: [moldau.registry.addresses]
+        since: 2.0.0
+        purpose: The response says where a broker serves the schema registry. It needs no permission.
+        apache: It refuses, or reports no such setting.
       - names: [The list of managed settings `moldau.managed.settings`]
         code: [moldau.managed.settings]
         since: 0.8.0

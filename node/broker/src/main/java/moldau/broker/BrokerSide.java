@@ -84,6 +84,7 @@ import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.TopicImage;
+import moldau.wire.registry.RegistryListeners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,6 +113,7 @@ final class BrokerSide {
     private final List<BrokerLoop> loops = new ArrayList<>();
     private final ClientFigures clients;
     private final SchemaIds schemaIds = new SchemaIds();
+    private volatile RegistryListeners registryListeners = RegistryListeners.NONE;
     private final Admission admission;
     private final QueueRoom queueRoom;
     private final RefusedTopics refusedTopics;
@@ -225,7 +227,7 @@ final class BrokerSide {
                         settings, each.loop())),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
                 mirrors, keptTopics::purgeableBytes, opener.strays(), needs.audit(), observer, needs.principals(),
-                contacts))
+                contacts, () -> registryListeners))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {
@@ -260,6 +262,10 @@ final class BrokerSide {
                         .get(BrokerSettings.MOLDAU_TOPIC_UNDELETE_FREE_PERCENT));
         first.add(reports);
         return reports;
+    }
+
+    void announce(RegistryListeners listeners) {
+        registryListeners = listeners;
     }
 
     SchemaIds schemaIds() {

@@ -76,6 +76,7 @@ import moldau.state.cluster.ControllerLimits;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.conversation.Link;
+import moldau.wire.registry.RegistryListeners;
 import moldau.wire.sasl.Mechanism;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -511,6 +512,11 @@ public final class Node {
     /// Says who knows the schemas that topics may ask for. Without the role broker nobody asks.
     public void knowSchemasBy(SchemaIds.Source source) {
         if (broker != null) broker.schemaIds().answerBy(source);
+    }
+
+    /// Says where clients find this broker's schema registry.
+    public void announce(RegistryListeners listeners) {
+        if (broker != null) broker.announce(listeners);
     }
 
     /// Says who describes, for the audit log, the records that clients produce to the registry's topic.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import moldau.base.os.MachineName;
 import moldau.base.os.UrlAuthority;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
@@ -29,6 +30,7 @@ import moldau.http.ServiceContext;
 import moldau.http.SingleSignOn;
 import moldau.proxy.RestProxy;
 import moldau.server.watch.NodeWatch;
+import moldau.wire.registry.RegistryListeners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -165,6 +167,7 @@ final class HttpEndpoints implements AutoCloseable {
         var monitoring = new MonitoringRoutes(node, watch, services.memory());
         parts.addFirst(new JmxMetrics(monitoring::ofMBeans, node.containment()));
         String pages = null;
+        var registries = new ArrayList<String>();
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (!wanted.isEmpty()) {
             URI address = address(HTTP, wanted, true);
@@ -179,6 +182,7 @@ final class HttpEndpoints implements AutoCloseable {
                             console(node, clients, registry, callers, place, signOn, monitoring, watch, parts);
                     parts.addFirst(console);
                     pages = console.address();
+                    registries.add(pages);
                     LOG.info("The console is at {}", pages);
                 } else {
                     if (isBroker) LOG.warn("The web console is disabled: it needs a listener that accepts"
@@ -202,8 +206,10 @@ final class HttpEndpoints implements AutoCloseable {
         }
         String forSchemas = settings.get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
         if (isBroker && !forSchemas.isEmpty()) {
-            listenForSchemas(node, clients, address(REGISTRY, forSchemas, true), callers, registry, services, parts);
+            listenForSchemas(node, clients, address(REGISTRY, forSchemas, true), callers, registry, services, parts)
+                    .ifPresent(registries::add);
         }
+        node.announce(new RegistryListeners(List.copyOf(registries), MachineName.loopbackId()));
         if (hasRestProxy(node.settings())) {
             new RestProxyEndpoint(node.settings(), clients).start(node, callers, registry, services, parts);
         }
@@ -217,7 +223,8 @@ final class HttpEndpoints implements AutoCloseable {
         return new Logins.Access(callers, null, from -> clients.forConsole(node, from, null));
     }
 
-    private static void listenForSchemas(Node node, NodeClients clients, URI address, Callers callers,
+    /// @return the listener's URL if it takes logins
+    private static Optional<String> listenForSchemas(Node node, NodeClients clients, URI address, Callers callers,
             NodeRegistry registry, ServiceContext services, List<AutoCloseable> parts) {
         boolean isHttps = isEncrypted(address);
         var each = new CallerRoutes(access(node, clients, callers, isHttps, isHttps), services, _ -> new Routes());
@@ -229,8 +236,10 @@ final class HttpEndpoints implements AutoCloseable {
             HttpListener listener = HttpListener.start(place, new RegistryRoutes(authenticator).answerAlone());
             parts.addFirst(listener);
             LOG.info("The schema registry is at {}", listener.address());
+            return isHttps ? Optional.of(listener.address()) : Optional.empty();
         } catch (IOException e) {
             LOG.error("The schema registry's listener could not start: {}", e.getMessage());
+            return Optional.empty();
         }
     }
 

@@ -3,6 +3,7 @@ package moldau.cli;
 import java.security.Security;
 import java.util.List;
 import moldau.broker.logging.LogStream;
+import moldau.cli.options.SecretArguments;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Terminal;
@@ -17,7 +18,7 @@ public final class Main {
     public static void main(String[] args) {
         prepareProcess();
         Terminal terminal = Terminal.ofProcess();
-        int exit = run(terminal, List.of(args));
+        int exit = runProcess(terminal, List.of(args));
         terminal.out().flush();
         terminal.err().flush();
         // A server needs its shutdown hooks, but it does not come here before it has stopped.
@@ -37,6 +38,16 @@ public final class Main {
     private static void applyTimeOfUnknownNames() {
         String seconds = System.getProperty("sun.net.inetaddr.negative.ttl");
         if (seconds != null) Security.setProperty("networkaddress.cache.negative.ttl", seconds);
+    }
+
+    private static int runProcess(Terminal terminal, List<String> arguments) {
+        try {
+            SecretArguments.refuse(arguments);
+        } catch (Failure failure) {
+            terminal.print(failure);
+            return failure.exit();
+        }
+        return run(terminal, arguments);
     }
 
     /// Runs a command to its end.

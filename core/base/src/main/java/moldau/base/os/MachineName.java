@@ -1,13 +1,18 @@
 package moldau.base.os;
 
+import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 
 /// What this machine is called by others.
 public final class MachineName {
@@ -26,6 +31,18 @@ public final class MachineName {
             return firstAddress();
         } catch (SocketException _) {
             return "localhost";
+        }
+    }
+
+    /// Returns a text that is equal for two processes whose loopback addresses are the same ones. A container has its
+    /// own, although it runs on this machine. Only Linux tells, so the text is the same on all other systems.
+    public static String loopbackId() {
+        try {
+            String place = Files.readString(Path.of("/proc/sys/kernel/random/boot_id"))
+                    + Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
+            return UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8)).toString();
+        } catch (IOException | UnsupportedOperationException _) {
+            return "-";
         }
     }
 

@@ -16,6 +16,7 @@ import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.mirror.TopicMirror;
+import moldau.wire.registry.RegistryListeners;
 
 /// Authorizes config requests. Topic and group configs need a permission on that resource, and all others on the
 /// cluster.
@@ -92,10 +93,17 @@ final class ConfigScreens {
         return List.copyOf(new LinkedHashSet<>(refused));
     }
 
+    /// The registry's addresses are no more secret than the broker's own, and a user of a single topic needs them.
+    private static boolean asksForRegistry(DescribeConfigsRequest.Resource resource) {
+        return resource.resourceType() == ConfigResource.BROKER && !resource.resourceName().isEmpty()
+                && List.of(RegistryListeners.KEY).equals(resource.configurationKeys());
+    }
+
     static Screened describe(Access access, DescribeConfigsRequest question) {
         var refused = new ArrayList<DescribeConfigsResponse.Resource>(0);
         var rest = Access.sift(question.resources(),
-                it -> may(access, AclOperation.DESCRIBE_CONFIGS, it.resourceType(), it.resourceName()),
+                it -> asksForRegistry(it)
+                        || may(access, AclOperation.DESCRIBE_CONFIGS, it.resourceType(), it.resourceName()),
                 it -> DescribeConfigsResponse.Resource.DEFAULT
                         .withErrorCode(error(it.resourceType()))
                         .withErrorMessage(Errors.message(error(it.resourceType())))

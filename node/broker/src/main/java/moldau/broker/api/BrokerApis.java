@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import moldau.base.LogDir;
 import moldau.base.Loop;
@@ -36,6 +37,7 @@ import moldau.broker.storage.ReplicaPlaces;
 import moldau.broker.storage.StrayLogs;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.Api;
+import moldau.wire.registry.RegistryListeners;
 
 /// The table of all apis a broker's listener answers.
 public final class BrokerApis {
@@ -48,7 +50,7 @@ public final class BrokerApis {
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
             NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors,
             ToLongFunction<LogDir> keptBytes, StrayLogs strays, NodeAudit audit, BrokerObserver observer,
-            OwnPrincipals principals, ContactProbes contacts) {
+            OwnPrincipals principals, ContactProbes contacts, Supplier<RegistryListeners> registry) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -93,7 +95,8 @@ public final class BrokerApis {
                 new ObserverQueries(parts.nodeId(), shards, parts.locals(), parts.observer()), parts.principals(),
                 parts.contacts()));
         table.put(Api.DESCRIBE_CONFIGS, new DescribeConfigs(
-                parts.nodeId(), shards, parts.each(Local::configs, Configs[]::new), parts.mirrors()::report));
+                parts.nodeId(), shards, parts.each(Local::configs, Configs[]::new), parts.mirrors()::report,
+                parts.registry()));
         table.put(Api.LIST_CONFIG_RESOURCES, new ListConfigResources(shards));
         table.put(Api.INCREMENTAL_ALTER_CONFIGS, new AlterConfigs(parts.nodeId(), parts.controller(),
                 new Cordoning(parts.dirs()), shards, parts.each(Local::configs, Configs[]::new)));

@@ -27,6 +27,7 @@ import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.mirror.MirrorReport;
+import moldau.wire.registry.RegistryListeners;
 
 /// Configs of topics, brokers, groups and loggers, with where each comes from (behaviours 126-128).
 public final class DescribeConfigs implements Handler {
@@ -34,11 +35,14 @@ public final class DescribeConfigs implements Handler {
     private final Function<Loop, ClusterImage> images;
     private final Function<Loop, Configs> configs;
     private Supplier<MirrorReport> mirrors = () -> MirrorReport.EMPTY;
+    private Supplier<RegistryListeners> registry = () -> RegistryListeners.NONE;
 
     /// @param configs one for each loop
-    public DescribeConfigs(int nodeId, Shards shards, Configs[] configs, Supplier<MirrorReport> mirrors) {
+    public DescribeConfigs(int nodeId, Shards shards, Configs[] configs, Supplier<MirrorReport> mirrors,
+            Supplier<RegistryListeners> registry) {
         this(nodeId, loop -> shards.on(loop).image(), loop -> configs[loop.index()]);
         this.mirrors = mirrors;
+        this.registry = registry;
     }
 
     /// @param images what is in force, for the loop a request came in on
@@ -83,6 +87,9 @@ public final class DescribeConfigs implements Handler {
             case ConfigResource.BROKER -> {
                 if (name.isEmpty()) {
                     yield found(asked, body, ConfigDescriptions.allBrokers(layers, wanted));
+                }
+                if (wanted.contains(RegistryListeners.KEY) && name.equals(Integer.toString(nodeId))) {
+                    yield found(asked, body, List.of()).withConfigs(registry.get().encode());
                 }
                 if (wanted.contains(MirrorReport.KEY) && name.equals(Integer.toString(nodeId))) {
                     yield found(asked, body, List.of()).withConfigs(mirrors.get().encode());

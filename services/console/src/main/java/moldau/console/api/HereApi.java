@@ -34,7 +34,8 @@ final class HereApi {
         facts.putAll(programs(showsPlaces ? System.getenv() : Map.of()));
         facts.put("bootstrap", cluster.bootstrap());
         facts.put("isSecured", cluster.isSecured());
-        cluster.schemas().shownUrl().ifPresent(url -> facts.put("registry", showsPlaces ? url : "URL"));
+        cluster.schemas().shownUrl().ifPresent(url -> facts.put("registry",
+                showsPlaces ? url.replaceFirst("//[^/]*@", "//") : "URL"));
         return facts;
     }
 

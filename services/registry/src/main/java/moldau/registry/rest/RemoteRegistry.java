@@ -69,7 +69,7 @@ public final class RemoteRegistry implements Registry {
             why = " (" + e.getReason() + ")";
         }
         throw new IllegalArgumentException(
-                "the registry URL must look like http://host:8081 or https://user:password@host" + why);
+                "the registry URL must look like http://host:8081" + why);
     }
 
     @Override

@@ -110,8 +110,8 @@ class GuidesOnHostsTest {
         Page section = Page.of("docs/operate/security.md").section("Start a secure node with one option");
 
         founder.startUntil(quoted(section, "./moldau --listen"), "server stop");
-        founder.startUntil("./" + quoted(section, "moldau server invite"), "It asks for a token:\n  ");
-        machines.get(1).save("token", founder.output("invite").lines().toList().getLast().strip() + "\n");
+        founder.startUntil("./" + quoted(section, "moldau server invite") + " --out token", "asks for a token");
+        machines.get(1).save("token", first.read("token"));
         machines.get(1).startUntil(quoted(section, "./moldau --join") + " --token-file token", READY);
         founder.type("./" + quoted(section, "moldau user add"));
         founder.type("./moldau topic create orders && echo tea | ./moldau produce orders");

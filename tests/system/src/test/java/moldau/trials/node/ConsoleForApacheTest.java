@@ -1,6 +1,7 @@
 package moldau.trials.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -83,7 +84,8 @@ class ConsoleForApacheTest {
         consoles.add(console);
         String line = console.inputReader().readLine();
         assertTrue(line != null && line.contains(" http://127.0.0.1:"), Files.readString(home.resolve("console.log")));
-        return line.substring(line.indexOf("http://"));
+        assertFalse(line.contains("key="), line);
+        return Files.readString(Path.of(line.substring(line.indexOf(" is in ") + " is in ".length()))).strip();
     }
 
     private NodeProcess broker() throws IOException {

@@ -83,7 +83,7 @@ class StandaloneConsoleTest {
             owner.post(200, "/api/subject", "{'name':'totals','schema':'\\'int\\''}");
 
             assertFalse(owner.get(200, "/api/topics").contains("foreign"));
-            assertTrue(owner.get(200, "/api/here").contains("://USER:PASSWORD@127.0.0.1"));
+            assertTrue(owner.get(200, "/api/here").contains("\"registry\":\"" + node.consoleAddress().orElseThrow()));
             assertEquals(List.of(1), clients.schemas().versions("totals", false));
         }
     }

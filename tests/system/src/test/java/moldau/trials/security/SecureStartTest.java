@@ -8,19 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
@@ -39,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("services")
 @Tag("moldau.broker.security")
 class SecureStartTest {
-    private static final Pattern PASSWORD = Pattern.compile("user +admin, password (\\S+)");
+    private static final Pattern PASSWORD = Pattern.compile("(?m)^sasl.password=(\\S+)");
 
     @TempDir
     Path home;
@@ -65,8 +70,10 @@ class SecureStartTest {
         machine.giveNodes("-Dmoldau.jmx.port=" + jmxPort, "-Djdk.attach.allowAttachSelf=true");
         String first = start(port);
         jmxHasOneUserWhoCanOnlyRead(jmxPort);
-        Matcher password = PASSWORD.matcher(first);
-        assertTrue(password.find(), first);
+        assertTrue(first.contains("admin, password in moldau-secure/client.properties"), first);
+        Matcher password =
+                PASSWORD.matcher(Files.readString(home.resolve("moldau-secure/client.librdkafka.properties")));
+        assertTrue(password.find());
         onlyItsOwnerReads();
 
         // Commands beside it need no telling.
@@ -102,14 +109,56 @@ class SecureStartTest {
         assertEquals(Set.of("clicks"), topicsOf("bob.properties"));
 
         node.stop();
-        String again = start(port);
-        assertFalse(again.contains(password.group(1)), "the password is shown once");
+        start(port);
         assertEquals(0, moldau("topics"), said);
         assertTrue(said.contains("clicks"), said);
         // Files come and go under a node that runs.
         node.stop();
-        // What was shown once, on the first start's screen, is nowhere else.
-        new Canary(password.group(1)).isNowhereIn(home, Set.of("said0"));
+        // No output of this test is a terminal.
+        new Canary(password.group(1)).isNowhereIn(home, Set.of());
+    }
+
+    @Test
+    void aUserOfOneTopicLogsInToTheOwnRegistryAndToNoOther() throws Exception {
+        String own = start(FreePort.next()).replaceFirst("(?s).*Console +(\\S+).*", "$1");
+        Files.writeString(home.resolve("password"), "p@ss: %41+/\n");
+        Files.writeString(home.resolve("total.avsc"), "\"int\"");
+        machine.ok("user", "add", "bob", "--out", "bob.properties", "--password-file", "password");
+        machine.ok("acl", "grant", "bob", "read", "topic", "orders");
+        machine.ok("schema", "add", "orders-value", "total.avsc");
+        machine.ok("schema", "add", "salaries-value", "total.avsc");
+        for (List<String> registry : List.of(List.<String>of(), List.of("--registry", own))) {
+            assertEquals(0, listSchemasAsBob(registry), said);
+            assertTrue(said.contains("orders-value") && !said.contains("salaries"), said);
+        }
+
+        var logins = new CopyOnWriteArrayList<String>();
+        HttpServer other = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
+            logins.add(String.valueOf(call.getRequestHeaders().getFirst("Authorization")));
+            call.sendResponseHeaders(401, -1);
+            call.close();
+        });
+        other.start();
+        try {
+            String url = "http://127.0.0.1:" + other.getAddress().getPort();
+            listSchemasAsBob(List.of("--registry", url));
+            assertEquals(Set.of("null"), Set.copyOf(logins));
+
+            Files.writeString(home.resolve("bob.properties"),
+                    "\nschema.registry.url=" + url + "/\nbasic.auth.user.info=key:s@1\n", StandardOpenOption.APPEND);
+            listSchemasAsBob(List.of("--registry", url));
+            assertEquals("Basic a2V5OnNAMQ==", logins.getLast());
+        } finally {
+            other.stop(0);
+        }
+
+        assertEquals(2, listSchemasAsBob(List.of("--registry", own.replace("://", "://bob:sesame@"))), said);
+        assertFalse(said.contains("sesame"), said);
+    }
+
+    private int listSchemasAsBob(List<String> more) throws Exception {
+        return moldau(Stream.concat(Stream.of("schema", "ls", "--command-config", "bob.properties"), more.stream())
+                .toArray(String[]::new));
     }
 
     @Test

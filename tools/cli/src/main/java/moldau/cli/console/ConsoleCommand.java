@@ -1,10 +1,12 @@
 package moldau.cli.console;
 
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
+import moldau.cli.local.ShownSecret;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.RegistryOption;
@@ -42,6 +44,13 @@ public final class ConsoleCommand {
         return Session.run(terminal, given, null, cluster -> serve(terminal, given, cluster, setup));
     }
 
+    private static String link(Terminal terminal, StandaloneConsole console) {
+        String link = console.link();
+        if (terminal.outIsPerson() || !link.contains("key=")) return link;
+        return URI.create(link).resolve("/") + ", and the link with its key is "
+                + ShownSecret.whileRunning(terminal, link);
+    }
+
     private static int serve(
             Terminal terminal, Arguments given, ClusterClients cluster, StandaloneConsole.Setup setup) {
         Map<String, String> connection = ConsoleConnection.settings(cluster.settings());
@@ -51,7 +60,7 @@ public final class ConsoleCommand {
             RegistryOption.remote(terminal, given, cluster)
                     .ifPresent(registry -> clients.withRegistry(() -> registry).schemas().level(SubjectNames.ALL));
             try (var console = new StandaloneConsole(clients, setup); Stopping stopping = Stopping.onSignal()) {
-                terminal.out().println("The console for " + cluster.address() + " is at " + console.link());
+                terminal.out().println("The console for " + cluster.address() + " is at " + link(terminal, console));
                 terminal.out().println((setup.mode() == Mode.READ_ONLY ? "It is read-only."
                         : "It acts with your permissions.") + " Ctrl-C stops it.");
                 terminal.out().flush();

@@ -23,9 +23,10 @@ import moldau.wire.mirror.TopicMirror;
 /// and the [MirrorPlan] for all the rest.
 final class MirrorComparison {
     static final String SCHEMAS_FROM = "--schemas-from";
-    static final String SCHEMAS_FROM_HELP = "the source's schema registry with its credentials, if it needs any";
+    static final String SCHEMAS_FROM_HELP = "the source's schema registry; its login is read from the source's file";
 
     private final Terminal terminal;
+    private final Arguments given;
     private final ClusterAdmin source;
     private final ClusterAdmin target;
     private final RecordComparison records;
@@ -61,6 +62,7 @@ final class MirrorComparison {
     MirrorComparison(Terminal terminal, ClusterAdmin source, ClusterAdmin target, Arguments given,
             boolean readsRecords) {
         this.terminal = terminal;
+        this.given = given;
         this.source = source;
         this.target = target;
         this.records = new RecordComparison(source, target, readsRecords);
@@ -73,7 +75,7 @@ final class MirrorComparison {
         SortedSet<String> topics = topics(status, local);
         List<Result> results = records.compare(local, topics, Set.of());
         PlanFindings rest = MirrorPlan.of(source, target, mirror, local,
-                RegistryOption.at(terminal, registry == null ? status.registry() : registry));
+                RegistryOption.at(terminal, given, registry == null ? status.registry() : registry));
         rest.expectAllTopics();
         if (!mirror.phase().isOver()) rest.addOfBrokers(status.notes());
         // Lag does not count as a difference, but a partition that the mirror's user may not read will never catch up.

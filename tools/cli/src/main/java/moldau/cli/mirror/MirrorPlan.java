@@ -237,7 +237,7 @@ final class MirrorPlan {
     }
 
     private void schemas(RemoteRegistry registry) {
-        String remedy = "add --schemas-from with the URL and the credentials of the source's registry";
+        String remedy = "add --schemas-from, and put the registry's login into the source's properties file";
         boolean brokersCompare = mirror.registry() != null && mirror.phase().copies();
         try {
             if (registry != null) importFrom(registry);

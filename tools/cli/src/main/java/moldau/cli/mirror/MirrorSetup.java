@@ -11,6 +11,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.quota.QuotaCommand;
+import moldau.cli.session.RegistryLogins;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
@@ -44,7 +45,7 @@ final class MirrorSetup {
                 .value("--copy", "list", "what to copy beside the topics: some of groups,acls,quotas, or none"
                         + " (default: all three, but in a cluster in use no quotas, and only the topics' own ACLs)")
                 .value("--schemas-from", "url", "import schemas from this registry instead of copying the topic"
-                        + " _schemas, such as https://user:password@host")
+                        + " _schemas; its login is read from --command-config")
                 .value("--throttle", "size", "the most that each broker fetches per second, such as 50MB, or none")
                 .flag("--failback", "continue topics that the source once mirrored from this cluster")
                 .flag(MirrorCommand.DRY_RUN, "read both clusters, and only list the changes");
@@ -148,7 +149,10 @@ final class MirrorSetup {
         if (given.has("--schemas-from")) {
             String url = given.get("--schemas-from", "");
             // With a credentials file, only the brokers have the registry's password, so the connection is not tested.
-            if (!given.has(FILE)) new RegistryClient(RegistryOption.at(terminal, url)).level("");
+            if (!given.has(FILE)) {
+                url = RegistryLogins.addTo(url, terminal, given);
+                new RegistryClient(RegistryOption.at(terminal, given, url)).level("");
+            }
             fields.put(MirrorDefinition.REGISTRY, url);
         }
         if (given.has(FILE)) fields.put(MirrorDefinition.CREDENTIALS_FILE, given.get(FILE, ""));
@@ -170,7 +174,7 @@ final class MirrorSetup {
             Terminal terminal, Arguments given, ClusterAdmin target, MirrorDefinition mirror, String verb,
             String registry) {
         try (ClusterAdmin source = connect(given, target, mirror)) {
-            PlanFindings found = plan(source, target, mirror, RegistryOption.at(terminal, registry));
+            PlanFindings found = plan(source, target, mirror, RegistryOption.at(terminal, given, registry));
             // What would hold up a promotion today is named, but a mirror can begin to copy all the same.
             boolean isComplete = found.isComplete();
             new SourceReadiness(source, found).check();

@@ -3,6 +3,7 @@ package moldau.cli.server;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import moldau.broker.Node;
+import moldau.cli.local.ClientFile;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.terminal.ShellWords;
 import moldau.cli.terminal.Terminal;
@@ -25,7 +26,7 @@ final class FirstScreen {
         out.println("  data     " + Path.of(node.settings().logDirs().getFirst()).toAbsolutePath());
         out.println("  Kafka    " + kafka);
         server.consoleAddress().ifPresent(pages -> out.println("  Console  " + pages));
-        if (securing != null) user(out, securing);
+        if (securing != null) user(terminal, securing);
         else if (!isDevelopment) out.println("  node     " + node.settings().nodeId() + ", settings in "
                 + NodeFolders.JOINED);
         out.println("  ready in " + tookMs + " ms");
@@ -52,11 +53,14 @@ final class FirstScreen {
         out.flush();
     }
 
-    private static void user(PrintStream out, Securing securing) {
+    private static void user(Terminal terminal, Securing securing) {
+        PrintStream out = terminal.out();
         out.println("  clients  use " + NodeFolders.SECURE
                 + "/client.properties; commands in this directory use it automatically");
         if (securing.password().isEmpty()) return;
-        out.println("  user     " + Securing.USER + ", password " + securing.password() + " (not shown again)");
+        // Other output may be a log.
+        out.println("  user     " + Securing.USER + ", password "
+                + (terminal.outIsPerson() ? securing.password() + " (not shown again)" : "in " + ClientFile.FILE));
     }
 
     /// Only a person is shown the token, because other output goes to a log.

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import moldau.cli.local.NodeFile;
 import moldau.cli.local.SecretFile;
+import moldau.cli.local.ShownSecret;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Exit;
@@ -73,12 +74,14 @@ public final class ServerInvite {
                 SecretFile.write(Path.of(given.get("--out", "")), tokens.toString());
                 out.println("When it asks for a token, enter " + (nodes == 1 ? "the line" : "one of the lines") + " of "
                         + given.get("--out", ""));
+            } else if (!terminal.outIsPerson()) {
+                out.println("When it asks for a token, enter " + (nodes == 1 ? "the line " : "one of the lines ")
+                        + ShownSecret.whileRunning(terminal, tokens.toString().strip()));
             } else {
                 out.println("It asks for a token" + (nodes == 1 ? ":" : ". Use a different one on each machine:"));
                 tokens.toString().lines().forEach(each -> out.println("  " + each));
             }
             out.flush();
-            // A script takes the tokens from the last lines, and may have joined both outputs.
             if (terminal.errIsPerson()) {
                 terminal.err().println("Keep this command running: it waits until "
                         + (nodes == 1 ? "the node has" : "all nodes have")

@@ -31,7 +31,7 @@ public final class ClientSettings {
             String why = WITHOUT_EFFECT.get(key);
             if (why != null && !each.getValue().isBlank()) {
                 err.println(kind + " " + key + " has no effect in this command: " + why);
-            } else if (TABLES.stream().noneMatch(table -> table.has(key))) {
+            } else if (!RegistryLogins.KEYS.contains(key) && TABLES.stream().noneMatch(table -> table.has(key))) {
                 String nearest = nearest(key);
                 err.println(kind + " Unknown setting " + key
                         + (nearest.isEmpty() ? "" : ", did you mean " + nearest + "?"));

@@ -18,11 +18,12 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
 
-/// Chooses a command's schema registry: a remote one by its URL, or else the built-in one, accessed through its topic.
+/// Chooses a command's schema registry: a remote one by its URL, or else the built-in one, accessed through its topic
+/// or, if that is refused, as [OwnRegistry].
 public final class RegistryOption {
     public static final String NAME = "--registry";
 
-    private static final String VARIABLE = "MOLDAU_REGISTRY";
+    private static final String VARIABLE = RegistryLogins.VARIABLE;
     private static final String CA = "MOLDAU_REGISTRY_CA";
     private static final String PROXY = "MOLDAU_REGISTRY_PROXY";
 
@@ -33,10 +34,9 @@ public final class RegistryOption {
                 "the schema registry (default: " + VARIABLE + ", or the cluster's built-in registry)");
     }
 
-    /// Creates the registry client without sending any request.
     public static RegistryClient open(Terminal terminal, Arguments given, ClusterClients cluster) {
-        return new RegistryClient(
-                remote(terminal, given, cluster).orElseGet(() -> new LocalRegistry(new SchemaStore(cluster::admin))));
+        return new RegistryClient(remote(terminal, given, cluster).orElseGet(
+                () -> new OwnRegistry(cluster).behind(new LocalRegistry(new SchemaStore(cluster::admin)))));
     }
 
     /// The registry that the option, the variable or a saved login names.
@@ -50,15 +50,16 @@ public final class RegistryOption {
         }
         if (!isNamed) return Optional.empty();
         try {
-            return Optional.of(at(terminal, url));
+            RemoteRegistry named = at(terminal, given, url);
+            return named.hasUser() ? Optional.of(named) : new OwnRegistry(cluster).at(url).or(() -> Optional.of(named));
         } catch (IllegalArgumentException e) {
             throw given.grammar().misused(e.getMessage());
         }
     }
 
     /// Returns the client of a registry that another option names, or null for a null URL.
-    public static RemoteRegistry at(Terminal terminal, String url) {
-        return url == null ? null : new RemoteRegistry(url, route(terminal));
+    public static RemoteRegistry at(Terminal terminal, Arguments given, String url) {
+        return url == null ? null : new RemoteRegistry(RegistryLogins.addTo(url, terminal, given), route(terminal));
     }
 
     private static Web.Route route(Terminal terminal) {
@@ -80,7 +81,7 @@ public final class RegistryOption {
         Failure failure = Failure.of(exit, "M-2060 SCHEMA_REGISTRY", Printable.escape(error.getMessage()));
         if (exit == Exit.NOT_FOUND) return failure.hint("list them", "moldau schema ls");
         return exit != Exit.DENIED ? failure
-                : failure.hint("to use your topic permissions", NAME + " https://USER:PASSWORD@HOST:9080")
+                : failure.hint("to log in", "put schema.registry.url and basic.auth.user.info into --command-config")
                         .hint("with single sign-on", "moldau login " + NAME + " https://HOST:9080");
     }
 }

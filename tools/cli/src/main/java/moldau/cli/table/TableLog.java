@@ -75,7 +75,7 @@ final class TableLog implements TableWriter.Listener {
     private static String reason(Throwable why) {
         String text = PlaceOption.reason(why);
         if (why instanceof RegistryError error && error.code() == RegistryError.FORBIDDEN) {
-            return text + " (to read schemas with the topic's permissions: --registry https://USER:PASSWORD@HOST:9080;"
+            return text + " (to read schemas with the topic's permissions, a broker needs an https console;"
                     + " for keys that are numbers: --key-as integer)";
         }
         // The place's faults name their files, so any other fault of a disk is the work folder's.

@@ -10,6 +10,7 @@ import moldau.cli.acl.Rules;
 import moldau.cli.local.ClientFiles;
 import moldau.cli.local.NewUser;
 import moldau.cli.local.SecretFile;
+import moldau.cli.local.ShownSecret;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.session.ClusterClients;
@@ -56,6 +57,9 @@ public final class UserCommand {
                 ? SecretFile.firstLine(given.get("--password-file", ""), "a password")
                 : NewUser.randomPassword();
         return Session.run(terminal, given, null, cluster -> {
+            // This comes first, so that no password is set that nobody can learn.
+            String shown = given.has("--out") || given.has("--password-file") ? ""
+                    : ShownSecret.once(terminal, password);
             var user = new UserAccount(cluster.admin(), name);
             if (!user.exists() && given.has(KEEP_ACLS)) user.adoptAcls(user.allowAcls());
             if (!user.exists() && given.has(DELETE_ACLS)) user.deleteAcls(user.allowAcls());
@@ -73,7 +77,7 @@ public final class UserCommand {
             } else if (given.has("--password-file")) {
                 terminal.out().println("user " + name + " can authenticate with the password from the file");
             } else {
-                terminal.out().println("user " + name + ", password " + password + " (not shown again)");
+                terminal.out().println("user " + name + ", password " + shown);
             }
             if (needsAcls) {
                 terminal.out().println("give " + name + " permissions with ACLs, for example: moldau acl grant " + name
