@@ -210,6 +210,7 @@ sections:
         purpose: The bearer token for the metrics of a node with logins or ACLs.
         apache: It ignores it.
       - names: [jmx.password, jmx.users, jmx.access]
+        code: [moldau.jmx.port]
         since: 2.0.0
         purpose: The password for `JMX_PORT` on a node with logins or ACLs, and the JDK's files that are made of it.
         apache: It ignores them.
@@ -984,5 +985,5 @@ others: [
   .entity., .heartbeat.interval.ms, .key.file, .s., .serde., moldau.broker., moldau.client., moldau.client.events,
   moldau.client.events., moldau.connect.jars, moldau.connect.worker.file, moldau.given.objects, moldau.log,
   moldau.server, moldau.streams., moldau.streams.assignor, moldau.swap., moldau.table.round.bytes,
-  moldau.jmx.port, moldau.rest.hosts, moldau.rest.password, moldau.rest.password.file,
+  moldau.rest.hosts, moldau.rest.password, moldau.rest.password.file,
   ]

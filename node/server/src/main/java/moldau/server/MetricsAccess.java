@@ -46,7 +46,7 @@ public final class MetricsAccess {
 
     public static TokenFile tokenFile(NodeSettings node) {
         String named = node.settings().get(BrokerSettings.MOLDAU_METRICS_TOKEN_FILE);
-        return new TokenFile((named.isEmpty() ? Path.of(node.metadataLogDir(), FILE) : Path.of(named))
+        return new TokenFile((named.isEmpty() ? Path.of(node.metadataLogDir()).resolve(FILE) : Path.of(named))
                 .toAbsolutePath());
     }
 
