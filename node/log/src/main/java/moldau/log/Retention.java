@@ -56,7 +56,8 @@ public final class Retention {
         if (isActiveOverdue(nowMs)) log.roll(nowMs);
         Removal removal = settings.tiering().movesOut() ? removeCopied(nowMs) : removeExpired(nowMs);
         boolean awaitsFlush = waiting > 0 && log.snapshots.hasUntried();
-        return new Slice(withSetAside(removal, nowMs), read != null || retired == Segments.RETIRED_PER_TURN, read, awaitsFlush);
+        boolean hasMore = read != null || retired == Segments.RETIRED_PER_TURN;
+        return new Slice(withSetAside(removal, nowMs), hasMore, read, awaitsFlush);
     }
 
     private Removal withSetAside(Removal ofSegments, long nowMs) {

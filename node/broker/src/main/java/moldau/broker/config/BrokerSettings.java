@@ -331,7 +331,8 @@ public final class BrokerSettings {
     public static final Setting<Boolean> MOLDAU_BACKUP_ALLOW_UNENCRYPTED =
             TABLE.add(ofBoolean("moldau.backup.allow.unencrypted", false).internal()
                     .note("Whether scheduled backups may store users' credentials and the records of encrypted remote"
-                            + " storage without a key. If not, a bucket is refused, and a directory raises a warning."));
+                            + " storage without a key. If not, a bucket is refused, and a directory raises a"
+                            + " warning."));
     public static final Setting<Boolean> MOLDAU_BACKUP_REQUIRE_ENCRYPTION =
             TABLE.add(ofBoolean("moldau.backup.require.encryption", false).internal()
                     .note("Whether the schedule and `moldau backup` refuse to write a backup without a key."));

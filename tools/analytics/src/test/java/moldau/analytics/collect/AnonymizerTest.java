@@ -156,7 +156,8 @@ class AnonymizerTest {
     @Test
     void ordinaryPagesKeepTheirNames() throws IOException {
         for (String each : List.of("/docs/auth/oauth2-configuration", "/blog/password/10-tips-for-strong-passwords",
-                "/wiki/List_of_HTTP_status_codes", "/api/AbstractSingletonProxyFactoryBean.html", "/login/2fa-setup-2026",
+                "/wiki/List_of_HTTP_status_codes", "/api/AbstractSingletonProxyFactoryBean.html",
+                "/login/2fa-setup-2026",
                 "/api/XMLHttpRequestEventTarget", "/news/2026-01-09-release-2.0.0", "/p/iphone-15-pro-256gb-5g",
                 "/de/Donaudampfschifffahrtsgesellschaft", "/status/1745123456789012345", "/auth/SingleSignOnWithSAML2",
                 "/blog/k8s-on-ec2-with-s3-and-i18n", "/files/moldau-2.0.0-linux-x86_64", "/api/getElementsByTagNameNS",

@@ -24,7 +24,8 @@ class SecretArgumentsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"schema|ls|--registry|https://host/a@b", "consume|logs|--grep|postgres://ann:sesame@db",
-        "kafka-server-start|server.properties|--override|ssl.key.password=sesame", "topics|-X", "--set|ssl.key.password=",
+        "kafka-server-start|server.properties|--override|ssl.key.password=sesame",
+        "topics|-X", "--set|ssl.key.password=",
         "--set|ssl.key.password=${file:/run/secrets:key}", "topics|-X|ssl.truststore.password=changeit",
         "topics|-X|sasl.jaas.config=Krb5LoginModule required useTicketCache=true;", "user|add|--password-file|file"})
     void otherArgumentsPass(String line) {
