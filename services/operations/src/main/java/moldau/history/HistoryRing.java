@@ -1,16 +1,11 @@
 package moldau.history;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import moldau.base.os.PrivateFiles;
 
 /// A ring buffer of [HistoryBlock]s in a region of a file. A block's time determines its position, so a new block
 /// overwrites the oldest. One thread adds; any thread may read.
@@ -69,7 +64,6 @@ final class HistoryRing {
     /// the history.
     private void save(HistoryBlock block) throws IOException {
         long place = place(block.fromMs());
-        if (!Files.exists(file)) PrivateFiles.open(file, Set.of(CREATE, WRITE)).close();
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
             // Somebody may have deleted the file.
             if (out.length() < place + savedBytes) savedBytes = 0;

@@ -3,6 +3,7 @@ package moldau.cli.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import moldau.base.os.DurableFile;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
@@ -26,8 +27,9 @@ public final class ShownSecret {
 
     private static Path save(String secret) {
         try {
-            // Only its owner can read a temporary file.
-            return Files.writeString(Files.createTempFile("moldau-", ".secret"), secret + "\n");
+            Path file = Files.createTempFile("moldau-", ".secret");
+            DurableFile.SECRET.replace(file, secret + "\n");
+            return file;
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "a secret is printed only on a terminal, and no"
                     + " temporary file can be written for it: " + e.getMessage());
