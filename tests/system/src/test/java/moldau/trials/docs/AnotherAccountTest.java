@@ -113,7 +113,7 @@ class AnotherAccountTest {
                         var builder = new StreamsBuilder();
                         builder.stream("salaries", Consumed.with(Serdes.String(), Serdes.String()))
                                 .groupBy((key, value) -> value, Grouped.with(Serdes.String(), Serdes.String()))
-                                .count(Materialized.as("salaries")).toStream()
+                                .count(Materialized.as("counts")).toStream()
                                 .foreach((key, count) -> System.out.println("counted"));
                         new KafkaStreams(builder.build(), settings).start();
                     }

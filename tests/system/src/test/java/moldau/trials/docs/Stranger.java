@@ -34,7 +34,7 @@ final class Stranger {
     private static final int SILENCE_MS = 2_000;
     private static final String LISTENING = "0A";
     private static final List<String> PAGES = List.of("/", "/metrics", "/health", "/ready", "/api/topics",
-            "/api/groups", "/subjects", "/topics", "/connectors?expand=info", "/stores/salaries");
+            "/api/groups", "/subjects", "/topics", "/connectors?expand=info", "/stores/counts");
     /// Metadata in version 1, for all topics.
     private static final byte[] METADATA = HexFormat.of().parseHex("0000000e0003000100000001ffffffffffff");
     private static final byte[] RMI_GREETING = "JRMI\0\2K".getBytes(ISO_8859_1);
