@@ -29,7 +29,7 @@ public final class PrivateFiles {
     private static final int READ_WRITE = 0666;
     private static final int ALL = 07777;
     private static final String MODE = "unix:mode";
-    private static final boolean HAS_ARBITRARY_ID = hasArbitraryId();
+    static final boolean HAS_ARBITRARY_ID = hasArbitraryId();
 
     private PrivateFiles() {}
 

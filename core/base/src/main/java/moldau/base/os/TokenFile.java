@@ -17,14 +17,16 @@ import moldau.base.settings.Secret;
 public record TokenFile(Path path) {
     private static final int BYTES = 16;
 
-    /// Writes a random token that only this account can read, unless the file exists.
+    /// Writes a random token that only this account can read, unless the file exists. In a container with an arbitrary
+    /// user id, its group can too, because the next start may have another id.
     public TokenFile createIfMissing() throws IOException {
         if (Files.exists(path)) return this;
         var random = new byte[BYTES];
         new SecureRandom().nextBytes(random);
-        DurableFile.SECRET.createDirectories(path.toAbsolutePath().getParent());
+        DurableFile kind = PrivateFiles.HAS_ARBITRARY_ID ? DurableFile.PRIVATE : DurableFile.SECRET;
+        kind.createDirectories(path.toAbsolutePath().getParent());
         try {
-            DurableFile.SECRET.create(path, (HexFormat.of().formatHex(random) + "\n").getBytes(UTF_8));
+            kind.create(path, (HexFormat.of().formatHex(random) + "\n").getBytes(UTF_8));
         } catch (FileAlreadyExistsException _) {
             // Another process that shares the file has just created it.
         }
