@@ -78,11 +78,13 @@ round_trip() { # options of the client...
   [ "$(moldau consume trip -g back --from-beginning --exit -f '%v' "$@")" = there ] || fail "a record did not come back"
 }
 
-# Reads an MBean at KAFKA_JMX_PORT.
-read_by_jmx() { # [USER PASSWORD]
-  cp "$HERE/JmxReader.java" "$ROOT/tmp"
-  inside java -XX:TieredStopAtLevel=1 /tmp/JmxReader.java box:9101 "$@"
-}
+# Reads an MBean at KAFKA_JMX_PORT, from another address than 127.0.0.1. The image's runtime has no client for that.
+read_by_jmx() ( # [USER PASSWORD]
+  MOLDAU_HOME=$CLONE
+  # shellcheck source=bin/launch.sh
+  . "$CLONE/bin/launch.sh" && find_jdk
+  "$JDK/bin/java" -XX:TieredStopAtLevel=1 "$HERE/JmxReader.java" 127.0.0.2:9101 "$@"
+)
 
 # OpenShift starts a container with some user id and the group 0, and the next one may have another id.
 as_arbitrary_users() {
