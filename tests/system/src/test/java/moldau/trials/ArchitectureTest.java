@@ -316,6 +316,8 @@ class ArchitectureTest {
         noClasses().that().resideInAPackage("moldau..")
                 .and().doNotHaveFullyQualifiedName("moldau.client.common.config.NamedClass")
                 .and().doNotHaveFullyQualifiedName("moldau.server.PluginFolder")
+                // It names fixed types of JAX-RS, whose package differs between Connect's releases.
+                .and().doNotHaveFullyQualifiedName("moldau.registry.connect.RestLogin")
                 .should().callMethodWhere(callTo("java.lang.Class", "forName"))
                 .orShould().dependOnClassesThat().haveFullyQualifiedName("java.io.ObjectInputStream")
                 .orShould().dependOnClassesThat(resideInAnyPackage("javax.naming..", "javax.script.."))
