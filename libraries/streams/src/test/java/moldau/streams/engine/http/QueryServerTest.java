@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class QueryServerTest {
     @Test
     void itAnswersBeforeTheInstanceHasStores() throws IOException {
-        try (QueryServer server = QueryServer.start("127.0.0.1", 0)) {
+        try (QueryServer server = QueryServer.start("127.0.0.1", 0, null)) {
             var call = (HttpURLConnection) URI.create("http://127.0.0.1:" + server.port() + "/stores").toURL()
                     .openConnection();
 
