@@ -103,9 +103,9 @@ progress() {
   done
 }
 
-# The JVM ignores an AOT cache unless it adds the same modules as the training did, and any option for remote JMX adds
+# The JVM ignores an AOT cache unless it adds and exports the same modules as the training did, and remote JMX needs
 # this one. A Java agent adds another and so runs without the cache, whose classes would be loaded before it sees them.
-CACHE_MODULES=--add-modules=jdk.management.agent
+CACHE_MODULES='--add-modules=jdk.management.agent --add-exports=jdk.management.agent/jdk.internal.agent=ALL-UNNAMED'
 
 # The AOT caches: classes loaded and linked beforehand, one for a server and one for every other command,
 # which should not map a broker to print three lines. They belong to one JDK build and these jars; the JVM
@@ -222,7 +222,7 @@ find_jmx() {
     args=("$jmx.ssl=false" "${args[@]}")
     [[ $GIVEN == *"$jmx.host="* ]] || args+=("$jmx.host=127.0.0.1" -Djava.rmi.server.hostname=127.0.0.1)
   else
-    args+=("-Dmoldau.jmx.port=$JMX_PORT" -Djdk.attach.allowAttachSelf=true)
+    args+=("-Dmoldau.jmx.port=$JMX_PORT")
     return 0
   fi
   [ -z "${JMX_PORT:-}" ] || args=("$jmx.rmi.port=$JMX_PORT" "${args[@]}" "$jmx.port=$JMX_PORT")
@@ -255,8 +255,10 @@ launch() {
   # random address, for which it rewrites every page, so that each process holds a private copy of all of it.
   # Its warnings about the cache have several tags, and would go to the standard output that scripts read.
   [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOTCache|AOTConfiguration|ArchiveClasses|DumpLoaded) ]] \
-    && args+=(-XX:AOTCache="$CACHE" "$CACHE_MODULES" '-Xlog:aot*=off' -Xlog:cds=off) \
+    && args+=(-XX:AOTCache="$CACHE" '-Xlog:aot*=off' -Xlog:cds=off) \
     && args=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "${args[@]}")
+  # shellcheck disable=SC2206
+  if [ -e "$CACHE" ] || [ "${MOLDAU_ROLE:-}" = server ]; then args+=($CACHE_MODULES); fi
   [ -t 0 ] && tty=i
   [ -t 1 ] && tty=${tty}o
   [ -t 2 ] && tty=${tty}e

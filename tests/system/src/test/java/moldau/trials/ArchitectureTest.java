@@ -318,6 +318,8 @@ class ArchitectureTest {
                 .and().doNotHaveFullyQualifiedName("moldau.server.PluginFolder")
                 // It names fixed types of JAX-RS, whose package differs between Connect's releases.
                 .and().doNotHaveFullyQualifiedName("moldau.registry.connect.RestLogin")
+                // It names the JDK's management agent, which is exported only at run time.
+                .and().doNotHaveFullyQualifiedName("moldau.cli.server.NodeJmx")
                 .should().callMethodWhere(callTo("java.lang.Class", "forName"))
                 .orShould().dependOnClassesThat().haveFullyQualifiedName("java.io.ObjectInputStream")
                 .orShould().dependOnClassesThat(resideInAnyPackage("javax.naming..", "javax.script.."))

@@ -78,8 +78,9 @@ public final class JavaCommand {
         if (JAR != null) {
             train();
             command.addAll(optionsForCache(cache(role)));
-            command.add("--add-modules=jdk.management.agent");
         }
+        command.add("--add-modules=jdk.management.agent");
+        command.add("--add-exports=jdk.management.agent/jdk.internal.agent=ALL-UNNAMED");
         command.addAll(options);
         command.addAll(List.of("-cp", JAR == null ? classPath() : JAR + moreJars, Main.class.getName()));
         command.addAll(List.of(words));

@@ -67,7 +67,7 @@ class SecureStartTest {
     void oneFlagMakesANodeThatOnlyUsersComeInTo() throws Exception {
         int port = FreePort.next();
         int jmxPort = FreePort.next();
-        machine.giveNodes("-Dmoldau.jmx.port=" + jmxPort, "-Djdk.attach.allowAttachSelf=true");
+        machine.giveNodes("-Dmoldau.jmx.port=" + jmxPort, "-XX:+DisableAttachMechanism");
         String first = start(port);
         jmxHasOneUserWhoCanOnlyRead(jmxPort);
         assertTrue(first.contains("admin, password in moldau-secure/client.properties"), first);

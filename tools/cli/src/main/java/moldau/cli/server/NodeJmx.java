@@ -1,10 +1,7 @@
 package moldau.cli.server;
 
-import com.sun.tools.attach.AttachNotSupportedException;
-import com.sun.tools.attach.VirtualMachine;
-import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
-import java.util.Properties;
 import moldau.broker.config.NodeSettings;
 import moldau.cli.local.JmxPort;
 import moldau.cli.terminal.Exit;
@@ -27,23 +24,21 @@ final class NodeJmx {
             LoggerFactory.getLogger(NodeJmx.class).info("JMX asks for the user {} and the password in {}", JmxPort.USER,
                     directory.resolve(JmxPort.PASSWORD_FILE).toAbsolutePath());
         }
-        var ofAgent = new Properties();
-        jmx.properties().forEach((key, value) -> {
-            if (key.startsWith("com.sun.management.")) ofAgent.setProperty(key, value);
-            else System.setProperty(key, value);
-        });
+        jmx.properties().forEach(System::setProperty);
         try {
-            // Attaching is the only public way to start the JDK's agent in a running JVM.
-            VirtualMachine self = VirtualMachine.attach(Long.toString(ProcessHandle.current().pid()));
-            try {
-                self.startManagementAgent(ofAgent);
-            } finally {
-                self.detach();
-            }
-        } catch (AttachNotSupportedException | IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", "JMX cannot listen at port " + port + ": "
-                    + e.getMessage()).hint("another port", "set JMX_PORT")
-                    .hint("or configure JMX yourself", "set KAFKA_JMX_OPTS");
+            // The launcher exports this class. Attaching to the own process would need a writable /tmp, and an attach
+            // mechanism that is not disabled.
+            Class.forName("jdk.internal.agent.Agent").getMethod("startAgent").invoke(null);
+        } catch (InvocationTargetException e) {
+            throw failed(port, e.getCause()).hint("another port", "set JMX_PORT");
+        } catch (ReflectiveOperationException e) {
+            throw failed(port, e).hint("configure JMX yourself", "set KAFKA_JMX_OPTS");
         }
+    }
+
+    private static Failure failed(String port, Throwable why) {
+        while (why.getCause() != null) why = why.getCause();
+        return Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE",
+                "JMX cannot listen at port " + port + ": " + why.getMessage());
     }
 }
