@@ -101,8 +101,10 @@ public record LogSettings(
                 lagMsMin > 0 && lagMsMax == Long.MAX_VALUE, hasDefaultLag);
         }
 
+        /// No log is dirtier than a ratio of 1, so whoever sets that has turned compaction off, and keeps all records.
         public Compaction withDefaultLag() {
-            return new Compaction(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs, goesByStreamTime, true);
+            return new Compaction(dirtyRatioMin, lagMsMin, lagMsMax, deleteRetentionMs, goesByStreamTime,
+                dirtyRatioMin < 1);
         }
 
         /// Whether what has arrived at `wallMs` has waited longer than [#DEFAULT_LAG_MS] allows.

@@ -447,9 +447,11 @@ final class CleaningTest {
 
     @Test
     void withoutADeadlineAnErasedValueGoesTwoWeeksAfterTheLastWrite() {
-        var neverDirty = new LogSettings.Compaction(1, 0, Long.MAX_VALUE, DELAY);
-        log.settings(COMPACTED.withCompaction(neverDirty.withDefaultLag()));
-        put("a=1");
+        put("a=1", "b=1");
+        roll();
+        clean(NOW);
+        var seldomDirty = new LogSettings.Compaction(0.9, 0, Long.MAX_VALUE, DELAY);
+        log.settings(COMPACTED.withCompaction(seldomDirty.withDefaultLag()));
         put("a=2");
         long earlyMs = log.segments.active().modifiedMs(log.bench()) + LogSettings.Compaction.DEFAULT_LAG_MS;
         long dueMs = earlyMs + NOW;
@@ -461,7 +463,21 @@ final class CleaningTest {
 
         clean(dueMs);
 
-        assertEquals(List.of("1:a=2"), content(log));
+        assertEquals(List.of("1:b=1", "2:a=2"), content(log));
+    }
+
+    @Test
+    void aDirtyRatioOfOneKeepsEveryRecordBeyondTheTwoWeeks() {
+        var neverDirty = new LogSettings.Compaction(1, 0, Long.MAX_VALUE, DELAY);
+        log.settings(COMPACTED.withCompaction(neverDirty.withDefaultLag()));
+        put("a=1");
+        put("a=2");
+        long lateMs = log.segments.active().modifiedMs(log.bench()) + 2 * LogSettings.Compaction.DEFAULT_LAG_MS;
+        assertFalse(log.isRolledByRetention(lateMs));
+        roll();
+        while (log.dirtRead() instanceof LogRead read) read.runAndFinish();
+
+        assertNull(log.cleaning(LIMITS, lateMs));
     }
 
     @Test
