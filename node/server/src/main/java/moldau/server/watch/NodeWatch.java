@@ -2,6 +2,7 @@ package moldau.server.watch;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
+import moldau.base.os.PrivateFiles;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
 import moldau.broker.Vitals;
@@ -20,6 +22,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.console.api.NodeMemory;
+import moldau.history.HistorySample;
 import moldau.history.NodeHistory;
 import moldau.server.backup.BackupSchedule;
 import moldau.server.client.NodeConnection;
@@ -156,8 +159,15 @@ public final class NodeWatch implements AutoCloseable {
             warn(found);
             saveWarnings();
         });
-        historyGuard.attempt(() -> write("history", () -> history.add(sampler.next(summary, found))));
+        historyGuard.attempt(() -> write("history", () -> remember(sampler.next(summary, found))));
         historyGuard.attempt(() -> write("failovers", failovers::save));
+    }
+
+    /// The history would create its file by the umask, and a start under another user id could then not write it.
+    private void remember(HistorySample sample) throws IOException {
+        PrivateFiles.open(Path.of(node.settings().metadataLogDir(), NodeHistory.FILE),
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE)).close();
+        history.add(sample);
     }
 
     private void saveWarnings() {

@@ -107,6 +107,8 @@ class NodeWatchTest {
                         begin);
                 assertEquals(List.of(begin), read(consumer, admin, 1));
             }
+            assertEquals(Files.getPosixFilePermissions(data.resolve("meta.properties")),
+                    Files.getPosixFilePermissions(data.resolve(NodeHistory.FILE)));
             HistorySample last = new NodeHistory(data).all(now - 2 * STEP, now - STEP, now).samples().getFirst();
             assertEquals(2, last.get(Measured.topic("orders"), Measure.RECORDS_IN));
             assertEquals(written, last.get(Measured.group("test-1"), Measure.LAG));
