@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import moldau.base.settings.Secret;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.client.Refused;
 import moldau.client.engine.admin.AdminUsers;
 import moldau.wire.ScramMechanism;
 
@@ -41,8 +42,9 @@ final class UserConfigs {
 
     /// Sets and deletes a user's SCRAM credentials. Every key must name a SCRAM mechanism.
     void alter(String name, Map<String, String> set, List<String> unset) {
-        for (String each : unset) users.remove(name, ScramMechanism.of(each));
+        // A user who is without a credential for a moment counts as removed, and the ACLs would then block the name.
         set.forEach((key, text) -> set(name, ScramMechanism.of(key), text));
+        for (String each : unset) if (!set.containsKey(each)) users.remove(name, ScramMechanism.of(each));
     }
 
     private void set(String name, ScramMechanism mechanism, String text) {
@@ -56,7 +58,18 @@ final class UserConfigs {
             throw refused("Iterations " + iterations + " is less than the minimum " + ScramMechanism.ITERATIONS_MIN
                     + " required for " + mechanism.saslName());
         }
-        users.set(name, mechanism, iterations, new Secret(matcher.group(2)));
+        var password = new Secret(matcher.group(2));
+        if (!isStored(name, mechanism, iterations, password)) users.set(name, mechanism, iterations, password);
+    }
+
+    /// Storing it again would take a new salt, which ends the user's connections and delegation tokens.
+    private boolean isStored(String name, ScramMechanism mechanism, int iterations, Secret password) {
+        try {
+            return users.withPassword(name, password).getOrDefault(mechanism, 0) == iterations;
+        } catch (Refused _) {
+            // If the change is refused as well, that is the error to report.
+            return false;
+        }
     }
 
     static boolean isCredential(String key) {

@@ -1,5 +1,6 @@
 package moldau.cli.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,9 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import moldau.base.settings.Secret;
 import moldau.cli.Said;
 import moldau.cli.terminal.Exit;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.Server;
+import moldau.wire.ScramMechanism;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,24 @@ class UnattendedScriptsTest {
                 + " --to-current --export").strip());
 
         assertEquals("25443\n25700\n", ok(read + " --max-messages 3 --skip-message-on-error" + AS_SHORTS));
+    }
+
+    @Test
+    void aPasswordIsNotStoredAgainAndAChangeOfMechanismRemovesNoUser() throws InterruptedException {
+        String alter = "kafka-configs --alter --user sam --add-config ";
+        ok(alter + "SCRAM-SHA-256=[password=first]");
+        ok("kafka-acls --add --allow-principal User:sam --operation Read --topic of-sam");
+        try (var admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            await(() -> !admin.users().withKeys().isEmpty());
+            byte[] salt = admin.users().withKeys().getFirst().credentialInfos().getFirst().salt();
+
+            ok(alter + "SCRAM-SHA-256=[password=first]");
+            assertArrayEquals(salt, admin.users().withKeys().getFirst().credentialInfos().getFirst().salt());
+
+            ok(alter + "SCRAM-SHA-512=[password=first] --delete-config SCRAM-SHA-256");
+            await(() -> admin.users().withPassword("sam", new Secret("first"))
+                    .equals(Map.of(ScramMechanism.SHA_512, 4096)));
+        }
     }
 
     @Test

@@ -50,9 +50,19 @@ public final class AdminUsers {
         return credentials(List.of(), true);
     }
 
-    /// As [#withKeys()], for one user.
-    List<DescribeUserScramCredentialsResponse.Credential> withKeys(String user) {
-        return credentials(List.of(user), true).stream().flatMap(each -> each.credentialInfos().stream()).toList();
+    /// Returns the mechanisms in which a user has this password, with their iterations. Apache Kafka tells no keys, so
+    /// there it finds none.
+    public Map<ScramMechanism, Integer> withPassword(String user, Secret password) {
+        var found = new TreeMap<ScramMechanism, Integer>();
+        for (var row : credentials(List.of(user), true)) {
+            for (var each : row.credentialInfos()) {
+                ScramMechanism mechanism = ScramMechanism.of(each.mechanism());
+                boolean isSame = mechanism != null && each.salt().length > 0
+                        && mechanism.isPassword(password, each.salt(), each.iterations(), each.storedKey());
+                if (isSame) found.put(mechanism, each.iterations());
+            }
+        }
+        return found;
     }
 
     private List<DescribeUserScramCredentialsResponse.User> credentials(List<String> users, boolean withKeys) {

@@ -12,7 +12,6 @@ import moldau.wire.acl.PatternType;
 import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
 import moldau.wire.message.DescribeClusterResponse.OwnAccess;
-import moldau.wire.message.DescribeUserScramCredentialsResponse.Credential;
 
 /// A SCRAM user as people think of one: a name with one password for all mechanisms, and with what ACLs allow it.
 public final class UserAccount {
@@ -43,13 +42,7 @@ public final class UserAccount {
     public void setPassword(Secret password, boolean addsUsual) {
         var wanted = new TreeMap<>(iterations);
         if (addsUsual || !exists()) wanted.putIfAbsent(MECHANISM, ITERATIONS);
-        for (Credential each : exists() ? admin.users().withKeys(name) : List.<Credential>of()) {
-            ScramMechanism mechanism = ScramMechanism.of(each.mechanism());
-            // Apache Kafka tells no keys.
-            boolean isSame = mechanism != null && each.salt().length > 0
-                    && mechanism.isPassword(password, each.salt(), each.iterations(), each.storedKey());
-            if (isSame) wanted.remove(mechanism);
-        }
+        if (exists()) wanted.keySet().removeAll(admin.users().withPassword(name, password).keySet());
         wanted.forEach((mechanism, count) -> admin.users().set(name, mechanism, count, password));
     }
 
@@ -68,7 +61,7 @@ public final class UserAccount {
                 && !broker.isOpenWithoutAcl();
     }
 
-    /// Deletes the user's credentials. The controller ends the user's delegation tokens with the last of them.
+    /// Deletes the user's credentials. The controller ends the user's delegation tokens with them.
     public void removeCredentials() {
         for (ScramMechanism each : iterations.keySet()) admin.users().remove(name, each);
     }
