@@ -16,8 +16,11 @@ import moldau.backup.ClusterState.User;
 /// them, and a restore writes exactly these.
 ///
 /// @param keptUsers the users who exist and keep their password, because brokers or the operator may be using it
+/// @param keptAcls the backup's ACLs for `users` that the cluster still has. They block the name of a removed user
+///     until they are created again.
 record StateChanges(
-        List<Settings> settings, List<User> users, List<Quota> quotas, List<Acl> acls, List<String> keptUsers) {
+        List<Settings> settings, List<User> users, List<Quota> quotas, List<Acl> acls, List<String> keptUsers,
+        List<Acl> keptAcls) {
     /// The names of ACL resource types and operations, indexed by their protocol codes.
     private static final List<String> RESOURCES = List.of(
             "unknown", "any", "topic", "group", "cluster", "transactional id", "delegation token", "user");
@@ -34,16 +37,19 @@ record StateChanges(
         now.quotas().forEach(each -> limits.put(each.entity(), each.limits()));
         Set<String> names = now.users().stream().map(User::name).collect(Collectors.toSet());
         Set<Acl> acls = Set.copyOf(now.acls());
+        List<User> users = backup.users().stream().filter(it -> !names.contains(it.name())).toList();
+        Set<String> principals = users.stream().map(it -> "User:" + it.name()).collect(Collectors.toSet());
         return new StateChanges(
                 backup.settings().stream()
                         .map(it -> new Settings(it.group(), differing(it.configs(), configs.get(it.group()))))
                         .filter(it -> !it.configs().isEmpty()).toList(),
-                backup.users().stream().filter(it -> !names.contains(it.name())).toList(),
+                users,
                 backup.quotas().stream()
                         .map(it -> new Quota(it.entity(), differing(it.limits(), limits.get(it.entity()))))
                         .filter(it -> !it.limits().isEmpty()).toList(),
                 backup.acls().stream().filter(it -> !acls.contains(it)).toList(),
-                backup.users().stream().map(User::name).distinct().filter(names::contains).toList());
+                backup.users().stream().map(User::name).distinct().filter(names::contains).toList(),
+                backup.acls().stream().filter(it -> acls.contains(it) && principals.contains(it.principal())).toList());
     }
 
     private static <V> Map<String, V> differing(Map<String, V> wanted, Map<String, V> present) {

@@ -135,7 +135,10 @@ final class StateRestore {
         return switch (kind) {
             case BROKER_DEFAULTS -> () -> settings(AdminConfigs.BROKER, state, "The default settings of brokers");
             case GROUP_SETTINGS -> () -> settings(AdminConfigs.GROUP, state, "The settings of group ");
-            case USERS -> () -> users(state.users());
+            case USERS -> () -> {
+                attempt("The ACLs of removed users", () -> acls(state.keptAcls()));
+                users(state.users());
+            };
             case QUOTAS -> () -> quotas(state.quotas());
             case ACLS -> () -> attempt("The ACLs", () -> acls(state.acls()));
             // The first three are restored topic by topic, and a backup has none of the others.
