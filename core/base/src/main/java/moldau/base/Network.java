@@ -167,6 +167,12 @@ public interface Network {
         /// Closes once everything queued has left. Nothing is read any more.
         void closeAfterSending();
 
+        /// Tells the peer that nothing more will come, and goes on reading. Unlike after [#close], nothing is lost that
+        /// the peer sends before it notices. No bytes may be unsent, and none may be sent afterwards.
+        default void endOutput() {
+            close();
+        }
+
         interface Events {
             void onOpen(Connection it);
 

@@ -440,6 +440,21 @@ public abstract class NetworkContract {
     }
 
     @Test
+    void whatThePeerSendsBeforeItNoticesTheEndOfTheOutputArrives() {
+        Peer client = opened();
+        Peer server = server();
+
+        stage.on(loop, () -> {
+            server.connection.endOutput();
+            client.connection.send(bytes("under way"));
+        });
+
+        stage.until(() -> client.closed != null && server.closed != null);
+        assertEquals("under way", server.text());
+        assertSame(Reason.ENDED, client.closed);
+    }
+
+    @Test
     void nobodyListeningIsRefused() {
         Network.Listener listener = listen(loop);
         listener.close();

@@ -362,6 +362,7 @@ final class BrokerLoop {
         connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings(), world.memory()),
                 admission, bills, front.apply(new Dispatch(table, shard)), Refusals::log);
         connections.containment(shard.containment());
+        connections.nodeId(node.nodeId());
     }
 
     /// Adds a component that the broker has only once. Before the start.

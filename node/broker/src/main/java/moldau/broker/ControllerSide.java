@@ -75,6 +75,7 @@ final class ControllerSide {
         connections = new ClientConnections(loop, world.clock(), Limits.of(settings, world.memory()), admission,
                 needs.quotas(), new Dispatch(table, null), Refusals::log);
         connections.containment(needs.containment());
+        connections.nodeId(node.nodeId());
         Uuid incarnation = Uuid.random(world.random().bits(), world.random().bits());
         enrolment = new ControllerEnrolment(
                 Advertised.controllerRegistration(node, needs.addresses(), incarnation), needs.active(),

@@ -38,6 +38,7 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
     private State state = State.NEW;
     private boolean paused;
     private boolean closing;
+    private boolean endsOutput;
     private boolean willSend;
     /// Whether the kernel was told to acknowledge at once, and nothing was sent since.
     private boolean acknowledgesAtOnce;
@@ -222,6 +223,7 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
                     return;
                 }
             }
+            if (endsOutput) channel.shutdownOutput();
         } catch (IOException e) {
             close(reason(e));
             return;
@@ -295,6 +297,13 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         assert loop.isCurrent() : "closed from another loop";
         if (state != State.OPEN || closing) return;
         closing = true;
+        sendLater();
+    }
+
+    @Override
+    public void endOutput() {
+        assert loop.isCurrent() : "ended from another loop";
+        endsOutput = true;
         sendLater();
     }
 

@@ -357,6 +357,12 @@ final class SimConnection implements Network.Connection {
         sendLater();
     }
 
+    @Override
+    public void endOutput() {
+        assert outgoing.isEmpty() : this;
+        if (!mayNotSend()) out.end(Pipe.End.FIN);
+    }
+
     private void close(Reason reason) {
         assert loop.isCurrent() : "closed from another loop";
         if (state == State.CLOSED) return;

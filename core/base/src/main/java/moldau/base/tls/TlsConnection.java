@@ -321,7 +321,8 @@ final class TlsConnection implements Connection, Connection.Events {
         }
         return switch (result.getStatus()) {
             case OK -> {
-                boolean renegotiates = state != State.HANDSHAKING && isHandshaking() && !isNewest();
+                boolean renegotiates = state != State.HANDSHAKING && isHandshaking() && !isNewest()
+                        && !engine.isOutboundDone();
                 if (renegotiates) throw new SSLException("renegotiation is not allowed");
                 yield true;
             }
@@ -577,6 +578,14 @@ final class TlsConnection implements Connection, Connection.Events {
         paused = false;
         below.pauseReading(false);
         sealAtTurnEnd();
+    }
+
+    @Override
+    public void endOutput() {
+        assert unsealed.isEmpty() : this;
+        if (isClosingOrClosed()) return;
+        // Every client answers this alert by closing, so the TCP connection needs no end of its own.
+        sendClosingAlert();
     }
 
     private void fail(String why) {

@@ -32,7 +32,7 @@ final class ObserverScreens {
     }
 
     /// These answers include topics and groups that a user may not describe.
-    private static boolean isOfNode(DescribeClusterRequest question) {
+    static boolean isOfNode(DescribeClusterRequest question) {
         return question.lagsAfterGroup() != null || !question.unreadOfTopics().isEmpty();
     }
 

@@ -26,7 +26,7 @@ import moldau.wire.message.WriteTxnMarkersResponse;
 final class TransactionScreens {
     private static final short REFUSED = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
     /// From this version on, only brokers send AddPartitionsToTxn.
-    private static final int ADD_BY_BROKERS = 4;
+    static final int ADD_BY_BROKERS = 4;
 
     private TransactionScreens() {}
 

@@ -12,6 +12,7 @@ import moldau.base.audit.Audit;
 import moldau.broker.access.Access;
 import moldau.broker.access.Decisions;
 import moldau.broker.access.NodePass;
+import moldau.broker.access.NodeRequests;
 import moldau.broker.access.PluginConnection;
 import moldau.broker.access.PluginDecisions;
 import moldau.broker.access.Policy;
@@ -22,7 +23,6 @@ import moldau.broker.connection.Responder;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
-import moldau.wire.acl.AclOperation;
 import moldau.wire.message.Api;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.Response;
@@ -70,11 +70,11 @@ final class Guarded implements Handler {
         return guarded;
     }
 
-    /// Whoever is let through to the handler of an API that needs `ClusterAction` counts as a node.
     private static Handler notingNodes(Api api, Handler handler) {
-        if (!Rights.of(api).equals(new Rights.Right.OfCluster(AclOperation.CLUSTER_ACTION))) return handler;
+        Predicate<Request> isOfNode = NodeRequests.test(api);
+        if (isOfNode == null) return handler;
         return (request, responder) -> {
-            request.client().servesCluster();
+            if (isOfNode.test(request)) request.client().servesCluster();
             handler.handle(request, responder);
         };
     }

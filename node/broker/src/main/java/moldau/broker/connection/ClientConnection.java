@@ -2,8 +2,10 @@ package moldau.broker.connection;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import moldau.base.Buffers;
@@ -18,6 +20,7 @@ import moldau.base.fault.Malformed;
 import moldau.broker.connection.Credential.Standing;
 import moldau.wire.conversation.FrameReader;
 import moldau.wire.message.Api;
+import moldau.wire.message.ProduceRequest;
 
 /// One client's connection: requests in order, answers in the same order.
 ///
@@ -37,6 +40,9 @@ public final class ClientConnection implements Connection.Events, Guard {
     private static final int OWED_FEW = 5;
     /// Unsent bytes beyond which no further request is started: a slow reader waits for itself.
     static final long UNSENT_BYTES_MAX = 8 << 20;
+    /// A token that a replaced password got in its last seconds would outlive that password by days.
+    private static final Set<Api> WITH_TOKEN_SECRETS =
+            EnumSet.of(Api.CREATE_DELEGATION_TOKEN, Api.DESCRIBE_DELEGATION_TOKEN);
 
     private final BoundListener listener;
     private final Endpoint peer;
@@ -310,23 +316,37 @@ public final class ClientConnection implements Connection.Events, Guard {
         frames.frameBytesMax(all.limits().frameBytesMax());
     }
 
-    /// Begins a [Dismissal] if the credential was replaced. Nodes are spared, because they get a new password only by
-    /// their restart, and replication must go on until then.
+    /// Begins a [Dismissal] if the credential was replaced.
     ///
     /// @return whether [#goOnDismissing] is due from now on
     boolean isDismissed(long nowNanos) {
-        if (!dismissal.hasBegun() && !isOfNode && !servesCluster && credential.standing() == Standing.REPLACED) {
-            dismissal.begin(nowNanos);
+        if (!dismissal.hasBegun() && credential.standing() == Standing.REPLACED && !isSparedAsNode()) {
+            dismissal.begin(nowNanos, clock.wallMs(), all.nodeId());
         }
         return dismissal.hasBegun() && !isClosed();
     }
 
+    /// Nodes get a new password only by their restart, and replication must go on until then. Every super user can act
+    /// as a node, so that alone is not enough.
+    private boolean isSparedAsNode() {
+        return (isOfNode || servesCluster) && (listener.controller() || credential.mayBeOfNode());
+    }
+
     void goOnDismissing(long nowNanos) {
         boolean owesOthers = othersOwed > 0 || owed.isEmpty() && connection.unsentBytes() > 0;
-        var traffic = new Dismissal.Traffic(!owed.isEmpty(), owesOthers, nowNanos - lastActiveNanos);
-        if (dismissal.advance(nowNanos, traffic) != Dismissal.Phase.OVER) return;
-        all.refused(this, "the SCRAM credential of " + principal + " was stored anew, so the client must log in again");
-        close();
+        boolean wasHalfClosed = dismissal.isHalfClosed();
+        Dismissal.Phase phase = dismissal.advance(nowNanos, new Dismissal.Traffic(!owed.isEmpty(), owesOthers));
+        if (!wasHalfClosed && phase.compareTo(Dismissal.Phase.HALF_CLOSED) >= 0) all.refused(this, replaced());
+        if (phase == Dismissal.Phase.OVER) {
+            close();
+        } else if (!wasHalfClosed && dismissal.isHalfClosed()) {
+            connection.endOutput();
+            resume();
+        }
+    }
+
+    private String replaced() {
+        return "the credential of " + principal + " was stored anew or has expired, so the client must log in again";
     }
 
     /// Whether a queue's worker may get more jobs on this connection.
@@ -346,7 +366,7 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     private String goneCredential() {
         return credential.standing() != Standing.GONE ? null
-                : "the password or delegation token of " + principal + " is no longer valid";
+                : "the credential of " + principal + " is no longer valid";
     }
 
     /// Answers late, so that guessing takes long, and closes the connection.
@@ -386,6 +406,7 @@ public final class ClientConnection implements Connection.Events, Guard {
         all.opened(this);
         try {
             principal = listener.authentication().recognized(it);
+            credential = listener.authentication().certificate(it);
         } catch (Malformed nameless) {
             all.refused(this, nameless.getMessage());
             beginClosing();
@@ -641,10 +662,15 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     private void dispatch(Request request, Responder responder) {
-        if (session.intercepts(request.api())) {
+        dismissal.served(request.api());
+        if (dismissal.isHalfClosed() && !isWriteWithoutResponse(request)) {
+            responder.nothing();
+        } else if (session.intercepts(request.api())) {
             session.login().handle(request, responder);
         } else if (goneCredential() instanceof String why) {
             responder.close(why);
+        } else if (WITH_TOKEN_SECRETS.contains(request.api()) && credential.standing() == Standing.REPLACED) {
+            responder.close(replaced());
         } else if (session.expires() && clock.nowNanos() > session.expiryNanos()) {
             all.counts().expired(this);
             responder.close("the SASL session expired, and the client did not re-authenticate");
@@ -652,6 +678,10 @@ public final class ClientConnection implements Connection.Events, Guard {
             if (session.expires()) request.sessionEnds(session.expiryNanos());
             all.apis().handle(request, responder);
         }
+    }
+
+    private static boolean isWriteWithoutResponse(Request request) {
+        return request.api() == Api.PRODUCE && ProduceRequest.read(request.reader(), request.version()).acks() == 0;
     }
 
     private boolean mayStart(ByteBuffer frame) {

@@ -44,6 +44,7 @@ public final class ClientConnections {
     private List<ClientConnections> neighbours = List.of();
     private Containment containment;
     private ConnectionWatcher watcher = ConnectionWatcher.NONE;
+    private int nodeId;
     private boolean stopped;
     private boolean isDismissing;
 
@@ -74,6 +75,15 @@ public final class ClientConnections {
     /// Called before [#start].
     public void watcher(ConnectionWatcher it) {
         watcher = it;
+    }
+
+    /// The id gives this node its turn in a [Dismissal]. Called before [#start].
+    public void nodeId(int id) {
+        nodeId = id;
+    }
+
+    int nodeId() {
+        return nodeId;
     }
 
     ConnectionWatcher watcher() {

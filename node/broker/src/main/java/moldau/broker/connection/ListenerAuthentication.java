@@ -35,6 +35,11 @@ public interface ListenerAuthentication {
     /// @throws Malformed if the connection needs a principal, and none can be derived
     Principal recognized(Connection it);
 
+    /// Returns the credential of a new connection's client certificate.
+    default Credential certificate(Connection it) {
+        return Credential.LASTING;
+    }
+
     /// Deserializes the principal of a request that a broker has forwarded to this listener.
     ///
     /// @throws Malformed if the bytes are no valid principal

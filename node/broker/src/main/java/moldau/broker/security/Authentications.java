@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import moldau.base.Clock;
 import moldau.base.Network.Connection;
 import moldau.base.World;
 import moldau.base.audit.AuditEntry;
@@ -39,10 +40,12 @@ public final class Authentications {
     private final ScramUsers users;
     private final SuperUserNames superUsers;
     private final NodePlugins plugins;
+    private final String interBrokerListener;
 
     /// @throws SettingsRefused if a listener's authentication settings cannot be used
     public Authentications(World world, NodeSettings node, NodePlugins plugins) {
         this.plugins = plugins;
+        this.interBrokerListener = node.interBrokerListener();
         users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
         superUsers = new SuperUserNames(node.settings(),
                 user -> users.has(user) || mechanisms.values().stream().anyMatch(each -> each.hasPassword(user)));
@@ -67,7 +70,8 @@ public final class Authentications {
     private record Guarded(
             String listener, SecurityProtocol protocol, CertificateNames names,
             Map<String, ListenerMechanisms.Offer> mechanisms,
-            PrincipalMaker maker, SuperUserNames superUsers, int frameBytesMax, SaslLogin.Terms terms)
+            PrincipalMaker maker, SuperUserNames superUsers, int frameBytesMax, SaslLogin.Terms terms,
+            Clock clock, boolean isBetweenNodes)
             implements ListenerAuthentication {
         @Override
         public Principal recognized(Connection it) {
@@ -81,6 +85,12 @@ public final class Authentications {
                 record(it, "", Outcome.denied(nameless.getMessage()));
                 throw nameless;
             }
+        }
+
+        @Override
+        public Credential certificate(Connection it) {
+            return !mechanisms.isEmpty() || it.certifiedName().isEmpty() ? Credential.LASTING
+                    : CertificateCredential.of(it.tlsSession(), clock, isBetweenNodes);
         }
 
         private void record(Connection it, String principal, Outcome outcome) {
@@ -146,7 +156,8 @@ public final class Authentications {
                     isSasl ? mechanisms.get(listener.name()).offers() : Map.of(), maker, superUsers,
                     own.get(AccessSettings.SASL_SERVER_MAX_RECEIVE_SIZE),
                     new SaslLogin.Terms(own.get(AccessSettings.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS),
-                            isSasl ? lifetimesMs(own) : Map.of(), world.audit()));
+                            isSasl ? lifetimesMs(own) : Map.of(), world.audit()),
+                    world.clock(), listener.name().equals(interBrokerListener));
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because("Listener " + listener.name() + ": " + e.getMessage());
         }
@@ -196,6 +207,11 @@ public final class Authentications {
     public Credential heldPassword(String listener, String mechanism, String user, Secret password) {
         return mechanisms.get(listener) instanceof ListenerMechanisms its ? its.heldPassword(mechanism, user, password)
                 : () -> Credential.Standing.GONE;
+    }
+
+    /// Says with which SCRAM password this node logs in to other brokers. Before any listener opens.
+    void ownPassword(ScramUsers.Password own) {
+        users.ownPassword(own);
     }
 
     /// Applies new metadata, which holds the SCRAM credentials and delegation tokens. On any thread.

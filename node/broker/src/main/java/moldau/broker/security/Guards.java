@@ -29,6 +29,7 @@ public final class Guards {
         this.networks = new ListenerNetworks(world, node, new OutgoingLogins(world, plugins), containment);
         this.authentications = new Authentications(world, node, plugins);
         this.containment = containment;
+        networks.ownPassword(node.interBrokerListener()).ifPresent(authentications::ownPassword);
     }
 
     /// Sets up the security of all listeners. It blocks, because it reads keys and certificates.

@@ -14,6 +14,7 @@ import moldau.base.World;
 import moldau.base.audit.Audit;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.Outcome;
+import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.base.tls.TlsIdentity;
 import moldau.base.tls.TlsNetwork;
@@ -26,6 +27,8 @@ import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.config.SettingsRefused;
+import moldau.wire.ScramMechanism;
+import moldau.wire.sasl.Jaas;
 import moldau.wire.sasl.Mechanism;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,7 @@ public final class ListenerNetworks {
     private final Map<String, ListenerKeys> keys = new ConcurrentHashMap<>();
     private final OutgoingLogins logins;
     private final Map<String, Mechanism> ownLogins = new ConcurrentHashMap<>();
+    private final Map<String, ScramUsers.Password> ownPasswords = new ConcurrentHashMap<>();
     private final OwnPrincipals principals;
     private final Network toBrokers;
     private final Network toControllers;
@@ -88,7 +92,12 @@ public final class ListenerNetworks {
         if (protocol != SecurityProtocol.SASL_PLAINTEXT && protocol != SecurityProtocol.SASL_SSL) return network;
         try {
             ownLogins.put(listener, logins.toNodes(settings, listener, mechanism));
-            principals.addSasl(listener, mechanism, logins.entry(settings, listener, mechanism));
+            Jaas.Entry entry = logins.entry(settings, listener, mechanism);
+            principals.addSasl(listener, mechanism, entry);
+            if (ScramMechanism.of(mechanism) instanceof ScramMechanism scram) {
+                ownPasswords.put(listener, new ScramUsers.Password(scram, entry.options().getOrDefault("username", ""),
+                        new Secret(entry.options().getOrDefault("password", ""))));
+            }
             return logins.network(network, ownLogins.get(listener));
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because(
@@ -227,6 +236,11 @@ public final class ListenerNetworks {
     /// How this node logs in to that listener of other nodes; null if it does not.
     public Mechanism ownLogin(String listener) {
         return ownLogins.get(listener);
+    }
+
+    /// Empty unless this node logs in to that listener of other nodes by SCRAM.
+    Optional<ScramUsers.Password> ownPassword(String listener) {
+        return Optional.ofNullable(ownPasswords.get(listener));
     }
 
     public OwnPrincipals principals() {

@@ -31,6 +31,11 @@ final class ScramUsers implements Exchange.Users {
     /// The key from which fake credentials are derived, so that an unknown user always gets the same salt.
     private final byte[] secret;
     private volatile ClusterImage image = ClusterImage.EMPTY;
+    /// Null unless this node logs in to other brokers by SCRAM.
+    private volatile String ownUser;
+    private volatile Credential ownCredential = Credential.LASTING;
+
+    record Password(ScramMechanism mechanism, String user, Secret secret) {}
 
     /// @param tokens the settings for delegation tokens
     ScramUsers(Random random, Clock clock, TokenRules tokens) {
@@ -59,10 +64,27 @@ final class ScramUsers implements Exchange.Users {
     @Override
     public Credential credential(ScramMechanism mechanism, String user, Scram proved) {
         var key = new Scram.Key(mechanism.code(), user);
-        return () -> {
-            Scram stored = image.scrams().get(key);
-            return stored == null ? Standing.GONE : stored.equals(proved) ? Standing.VALID : Standing.REPLACED;
+        return new Credential() {
+            @Override
+            public Standing standing() {
+                Scram stored = image.scrams().get(key);
+                return stored == null ? Standing.GONE : stored.equals(proved) ? Standing.VALID : Standing.REPLACED;
+            }
+
+            /// Where each node has its own user, all their passwords may be replaced at once. That lasts only until
+            /// this node restarts, as it must for its own.
+            @Override
+            public boolean mayBeOfNode() {
+                return user.equals(ownUser) || ownCredential.standing() != Standing.VALID;
+            }
         };
+    }
+
+    /// As [Authentications#ownPassword].
+    void ownPassword(Password own) {
+        ownUser = own.user;
+        // A callback handler may supply the password.
+        if (!own.secret.reveal().isEmpty()) ownCredential = heldPassword(own.mechanism, own.user, own.secret);
     }
 
     /// With the password at hand, a new salt can be told from a new password. That takes one hashing for each change.

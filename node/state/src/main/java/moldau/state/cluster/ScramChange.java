@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
@@ -19,7 +20,8 @@ import moldau.wire.record.RemoveUserScramCredentialRecord;
 /// AlterUserScramCredentials (KIP-554). The client sends the salted password; what is kept are the
 /// keys derived from it (RFC 5802 §3), from which the password cannot be had.
 ///
-/// A user who loses the last credential is removed. The user's delegation tokens end, and the ACLs become [LeftAcls].
+/// A user's delegation tokens end when a credential is deleted or gets other keys, because whoever had stolen the
+/// password may have made them. A user who loses the last credential is removed, and the ACLs become [LeftAcls].
 final class ScramChange {
     private static final String AUTHORIZER = "authorizer.class.name";
 
@@ -51,7 +53,7 @@ final class ScramChange {
         for (var each : request.upsertions()) {
             if (byUser.get(each.name()).isNone()) records.add(record(each));
         }
-        records.addAll(0, ofRemovedUsers(request));
+        records.addAll(0, consequences(seen));
         var results = new ArrayList<AlterUserScramCredentialsResponse.User>();
         byUser.forEach((user, problem) -> results.add(new AlterUserScramCredentialsResponse.User(
                 user, problem.code(), problem.message())));
@@ -59,21 +61,29 @@ final class ScramChange {
         return records.isEmpty() ? Decision.answer(response) : Batches.cut(Decision.of(records, response));
     }
 
-    /// These come before the credentials' own records, so that a removal that is cut short can be repeated.
-    private List<MetadataRecord> ofRemovedUsers(AlterUserScramCredentialsRequest request) {
-        if (request.deletions().isEmpty()) return List.of();
+    /// These come before the credentials' own records, so that a change that is cut short can be repeated.
+    private List<MetadataRecord> consequences(List<Scram.Key> asked) {
+        ClusterImage before = scene.image();
+        List<Scram.Key> existing = asked.stream().filter(before.scrams()::has).toList();
+        if (existing.isEmpty()) return List.of();
         ClusterImage after = scene.after(records).image();
-        Set<String> removed = request.deletions().stream().map(each -> each.name())
-                .filter(user -> Scrams.hasUser(scene.image(), user) && !Scrams.hasUser(after, user))
-                .map(ScramChange::principal).collect(Collectors.toSet());
-        var ending = new ArrayList<>(LeftAcls.mark(after.acls(), removed));
+        List<String> changed = existing.stream()
+                .filter(key -> !before.scrams().get(key).equals(after.scrams().get(key))).map(Scram.Key::user).toList();
+        Set<String> removed = principals(changed.stream().filter(user -> !Scrams.hasUser(after, user)));
+        var ending = new ArrayList<MetadataRecord>();
+        if (!removed.isEmpty()) ending.addAll(LeftAcls.mark(after.acls(), removed));
+        Set<String> losers = principals(changed.stream());
         after.tokens().each((id, token) -> {
             // Whoever has requested a token for another user has its secret.
-            if (removed.contains(token.owner()) || removed.contains(token.requester())) {
+            if (losers.contains(token.owner()) || losers.contains(token.requester())) {
                 ending.add(RemoveDelegationTokenRecord.DEFAULT.withTokenId(id));
             }
         });
         return ending;
+    }
+
+    private static Set<String> principals(Stream<String> users) {
+        return users.map(ScramChange::principal).collect(Collectors.toSet());
     }
 
     private static String principal(String user) {

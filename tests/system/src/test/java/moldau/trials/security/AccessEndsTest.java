@@ -15,30 +15,39 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
+import moldau.base.tls.Authority;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.UserAccount;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -56,6 +65,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -80,30 +90,39 @@ class AccessEndsTest {
     private static final String DISMISSED = "was stored anew";
     private static final Duration POLL = Duration.ofMillis(50);
 
+    private static final Authority AUTHORITY = new Authority("CN=Test CA");
+
     private static NodeProcess node;
     private static String brokers;
     private static String controllers;
     private static String pages;
     private static String proxy;
+    private static String byCertificate;
     private static Admin admin;
     private static KafkaProducer<String, String> writer;
 
     @BeforeAll
-    static void start(@TempDir Path home) {
+    static void start(@TempDir Path home) throws IOException {
+        byCertificate = "127.0.0.1:" + FreePort.next();
+        Path keys = Files.writeString(home.resolve("node.pem"),
+                AUTHORITY.issue(Authority.Spec.of("CN=node", "127.0.0.1")).bothPem());
         brokers = "127.0.0.1:" + FreePort.next();
         controllers = "127.0.0.1:" + FreePort.next();
         pages = "http://127.0.0.1:" + FreePort.next();
         proxy = "http://127.0.0.1:" + FreePort.next();
         node = NodeProcess.in(home).start(
-                "listeners=SASL_PLAINTEXT://" + brokers + ",CONTROLLER://" + controllers,
+                "listeners=SASL_PLAINTEXT://" + brokers + ",CONTROLLER://" + controllers + ",SSL://" + byCertificate,
+                "ssl.keystore.type=PEM", "ssl.keystore.location=" + keys, "ssl.truststore.type=PEM",
+                "ssl.truststore.location=" + Files.writeString(home.resolve("ca.pem"), AUTHORITY.pem()),
+                "listener.name.ssl.ssl.client.auth=required",
                 "controller.quorum.bootstrap.servers=" + controllers,
-                "listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT",
+                "listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,SSL:SSL",
                 "security.inter.broker.protocol=SASL_PLAINTEXT", "sasl.enabled.mechanisms=PLAIN," + SCRAM,
                 "sasl.mechanism.inter.broker.protocol=PLAIN", "sasl.mechanism.controller.protocol=PLAIN",
                 "listener.name.controller.plain.sasl.jaas.config=" + OF_NODE + ";",
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config=" + OF_NODE + ";",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users=User:node", "delegation.token.secret.key=secret",
+                "super.users=User:node;User:root", "delegation.token.secret.key=secret",
                 "connection.failed.authentication.delay.ms=10", "group.initial.rebalance.delay.ms=0",
                 "offsets.topic.num.partitions=1", "share.coordinator.state.topic.num.partitions=1",
                 "moldau.http.listeners=" + pages, "moldau.rest.listeners=" + proxy,
@@ -129,7 +148,9 @@ class AccessEndsTest {
         var sent = new ArrayList<Future<?>>();
         try (var producer = new KafkaProducer<>(with(login(SCRAM, "sam", "first"), "enable.idempotence", "false"),
                         new StringSerializer(), new StringSerializer());
-                var consumer = consumer(with(login(SCRAM, "sam", "first"), "group.id", "sam"));
+                // Apache Kafka's consumer would forget its metadata when it loses its only broker, and then rebalance.
+                var consumer = consumer(with(with(login(SCRAM, "sam", "first"), "group.id", "sam"),
+                        "metadata.recovery.strategy", "none"));
                 var browser = new Visitor("sam", "first")) {
             consumer.subscribe(List.of("sam"));
             Runnable work = () -> {
@@ -153,6 +174,77 @@ class AccessEndsTest {
                     values.stream().map(Integer::valueOf).sorted().toList());
             assertEquals(member, consumer.groupMetadata());
             assertEquals(200, browser.get("/api/topics").statusCode());
+        }
+    }
+
+    @Test
+    void aProducerWithoutAcksLosesNothingToANewSalt() throws Exception {
+        addReader("zoe");
+        acl("zoe", AclPermissionType.ALLOW, AclOperation.WRITE, ResourceType.TOPIC, "zoe");
+        try (var producer = new KafkaProducer<>(with(with(login(SCRAM, "zoe", "first"), "acks", "0"), "linger.ms", "0"),
+                new StringSerializer(), new StringSerializer())) {
+            var sent = new AtomicLong();
+            Runnable send = () -> {
+                producer.send(new ProducerRecord<>("zoe", "x"), (_, failure) -> {
+                    if (failure == null) sent.incrementAndGet();
+                });
+                producer.flush();
+            };
+            send.run();
+            setPassword("zoe", "first");
+            while (dismissed("zoe") == 0) for (int i = 0; i < 20; i++) send.run();
+            for (int i = 0; i < 200; i++) send.run();
+
+            var partition = new TopicPartition("zoe", 0);
+            Await.equal(sent.get(), () -> admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                    .partitionResult(partition).get().offset());
+        }
+    }
+
+    @Test
+    void aSuperUserKeepsNoConnectionByActingAsANode() throws Exception {
+        setPassword("root", "first");
+        Await.equal("admin", () -> KafkaLogin.withPassword(brokers, SCRAM, "root", "first"));
+        var settings = new HashMap<String, String>();
+        login(SCRAM, "root", "first").forEach((key, value) -> settings.put(key, (String) value));
+        try (var root = ClusterAdmin.open(settings)) {
+            Runnable asNode = () -> root.links().askAny(WriteTxnMarkersRequest.DEFAULT, WriteTxnMarkersResponse.class);
+            asNode.run();
+
+            setPassword("root", "second");
+
+            var refusal = assertThrows(RuntimeException.class, () -> Await.until("the end of the access", () -> {
+                asNode.run();
+                return false;
+            }));
+            assertTrue(refusal.toString().toLowerCase(Locale.ROOT).contains("authenticat"), refusal.toString());
+        }
+    }
+
+    @Test
+    void aConnectionEndsWithItsCertificate() throws Exception {
+        admin.createTopics(List.of(new NewTopic("carl", 1, (short) 1))).all().get();
+        acl("CN=carl", AclPermissionType.ALLOW, AclOperation.READ, ResourceType.TOPIC, "carl");
+        write("carl", "before");
+        Instant now = Instant.now();
+        var issued =
+                AUTHORITY.issue(new Authority.Spec("CN=carl", List.of(), now.minusSeconds(60), now.plusSeconds(8)));
+        try (var consumer = reader(Map.of("bootstrap.servers", byCertificate, "security.protocol", "SSL",
+                "ssl.keystore.type", "PEM", "ssl.keystore.key", issued.keyPem(),
+                "ssl.keystore.certificate.chain", issued.certificatePem(),
+                "ssl.truststore.type", "PEM", "ssl.truststore.certificates", AUTHORITY.pem()), "carl")) {
+            Await.until("the end of the connection", () -> consumer.poll(POLL).isEmpty() && dismissed("CN=carl") > 0);
+            write("carl", "after");
+
+            // The client resumes its TLS session, for which no certificate is checked.
+            Await.until("the refusal of the next connection", () -> {
+                try {
+                    assertTrue(consumer.poll(POLL).isEmpty());
+                    return node.text().contains("User:CN=carl is no longer valid");
+                } catch (SslAuthenticationException _) {
+                    return true;
+                }
+            });
         }
     }
 
@@ -190,16 +282,41 @@ class AccessEndsTest {
     }
 
     @Test
+    void tokensOutliveTheSameKeysAndAnotherMechanism() throws Exception {
+        var same = List.<UserScramCredentialAlteration>of(new UserScramCredentialUpsertion("tina",
+                new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), "first".getBytes(UTF_8), new byte[] {1}));
+        admin.alterUserScramCredentials(same).all().get();
+        Await.equal("in", () -> KafkaLogin.withPassword(brokers, SCRAM, "tina", "first"));
+        token("tina");
+
+        admin.alterUserScramCredentials(same).all().get();
+        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                "tina", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "first"))).all().get();
+
+        Await.equal(2, () -> admin.describeUserScramCredentials(List.of("tina")).description("tina").get()
+                .credentialInfos().size());
+        try (Admin tina = Admin.create(login(SCRAM, "tina", "first"))) {
+            assertEquals(1, tina.describeDelegationToken().delegationTokens().get().size());
+        }
+    }
+
+    @Test
     void aNewPasswordEndsWhatTheOldOneHasOpened() throws Exception {
         addReader("nina");
         write("nina", "before");
-        try (var consumer = reader(login(SCRAM, "nina", "first"), "nina"); var browser = new Visitor("nina", "first")) {
+        try (var consumer = reader(login(SCRAM, "nina", "first"), "nina"); var browser = new Visitor("nina", "first");
+                var byToken = reader(token("nina"), "nina");
+                Admin thief = Admin.create(login(SCRAM, "nina", "first"))) {
+            thief.createDelegationToken().delegationToken().get();
             var events = browser.events("nina");
             String instance = "/consumers/nina/instances/mine";
             assertEquals(200, browser.call("first", "POST", proxy + "/consumers/nina", "{\"name\":\"mine\"}"));
 
             setPassword("nina", "second");
 
+            Await.equal("out", () -> KafkaLogin.withPassword(brokers, SCRAM, "nina", "first"));
+            assertFails(SaslAuthenticationException.class, thief.createDelegationToken().delegationToken());
+            assertRefused(byToken);
             assertRefused(consumer);
             assertEquals(401, browser.get("/api/topics").statusCode());
             assertTrue(events.body().anyMatch(each -> each.contains("no longer valid")));
