@@ -69,6 +69,8 @@ public final class ClientConnection implements Connection.Events, Guard {
     private Credential credential = Credential.LASTING;
     /// Whether the client has been allowed a request that only nodes make.
     private boolean servesCluster;
+    /// Whether the client has been served nothing but ApiVersions, with which nodes probe each other.
+    private boolean onlyProbes = true;
     /// The size of the request that is being handled.
     private int requestBytes;
     private boolean heldBack;
@@ -329,7 +331,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     /// Nodes get a new password only by their restart, and replication must go on until then. Every super user can act
     /// as a node, so that alone is not enough.
     private boolean isSparedAsNode() {
-        return (isOfNode || servesCluster) && (listener.controller() || credential.mayBeOfNode());
+        return (isOfNode || servesCluster || onlyProbes) && (listener.controller() || credential.mayBeOfNode());
     }
 
     void goOnDismissing(long nowNanos) {
@@ -669,15 +671,22 @@ public final class ClientConnection implements Connection.Events, Guard {
             session.login().handle(request, responder);
         } else if (goneCredential() instanceof String why) {
             responder.close(why);
-        } else if (WITH_TOKEN_SECRETS.contains(request.api()) && credential.standing() == Standing.REPLACED) {
+        } else if (!hasGrace(request.api()) && credential.standing() == Standing.REPLACED) {
             responder.close(replaced());
         } else if (session.expires() && clock.nowNanos() > session.expiryNanos()) {
             all.counts().expired(this);
             responder.close("the SASL session expired, and the client did not re-authenticate");
         } else {
             if (session.expires()) request.sessionEnds(session.expiryNanos());
+            onlyProbes &= request.api() == Api.API_VERSIONS;
             all.apis().handle(request, responder);
         }
+    }
+
+    /// Whether a replaced credential is still good for this request. A connection that was spared as a probe must not
+    /// turn into another kind, perhaps days later.
+    private boolean hasGrace(Api api) {
+        return onlyProbes ? api == Api.API_VERSIONS : !WITH_TOKEN_SECRETS.contains(api);
     }
 
     private static boolean isWriteWithoutResponse(Request request) {
