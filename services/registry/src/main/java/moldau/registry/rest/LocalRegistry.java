@@ -99,4 +99,9 @@ public final class LocalRegistry implements Registry {
             default -> RegistryError.STORE_FAILED;
         };
     }
+
+    @Override
+    public boolean isLocal() {
+        return true;
+    }
 }

@@ -5,4 +5,9 @@ package moldau.registry.rest;
 public interface Registry {
     /// Handles a request, and blocks. Failures are returned as error responses.
     RestResponse ask(RestRequest request);
+
+    /// Whether this process answers by itself, from the cluster's topic of schemas.
+    default boolean isLocal() {
+        return false;
+    }
 }

@@ -226,7 +226,7 @@ public final class RegistryClient {
 
     /// Whether this process reads and writes the cluster's topic of schemas itself.
     public boolean isLocal() {
-        return registry instanceof LocalRegistry;
+        return registry.isLocal();
     }
 
     /// Returns the config of a scope, unless it only inherits one.

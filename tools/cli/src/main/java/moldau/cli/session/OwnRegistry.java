@@ -60,6 +60,11 @@ final class OwnRegistry {
                 chosen = own;
                 return second;
             }
+
+            @Override
+            public boolean isLocal() {
+                return chosen.isLocal();
+            }
         };
     }
 
