@@ -124,7 +124,7 @@ class EncryptedBackupTest {
         }
         try (var site = new Site(home, Map.of("moldau.backup.to", backups.toString(), "moldau.backup.keep", "1",
                 "moldau.backup.interval.ms", "1000", "moldau.backup.store.config", config.toString(),
-                "moldau.http.listeners", "http://127.0.0.1:0"))) {
+                "moldau.http.listeners", "http://127.0.0.1:0", "moldau.metrics.open", "true"))) {
             Site.await("the warning", () -> page(site, "/metrics").matches("(?s).*backup-unencrypted[^\n]* 1.*"));
             Site.await("the console", () -> page(site, "/api/backups").contains("\"lacksKey\":true"));
 

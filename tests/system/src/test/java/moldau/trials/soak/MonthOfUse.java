@@ -46,6 +46,7 @@ class MonthOfUse {
             listener.name.sasl_plaintext.scram-sha-256.sasl.jaas.config=\
             org.apache.kafka.common.security.scram.ScramLoginModule required;
             auto.create.topics.enable=false
+            moldau.metrics.open=true
             transaction.state.log.num.partitions=2
             share.coordinator.state.topic.num.partitions=2
             remote.log.storage.system.enable=true
