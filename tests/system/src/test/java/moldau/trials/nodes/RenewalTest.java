@@ -44,8 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Certificates of all nodes are renewed and a user gets another password while records are written and read: none is
-/// lost, refused or doubled.
+/// Certificates of all nodes are renewed while records are written and read, and then the user goes on with another
+/// password: no record is lost, refused or doubled.
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @Tag("long")
 class RenewalTest {
@@ -74,18 +74,30 @@ class RenewalTest {
             var before = writer(client(one, "first"));
             var read = new ArrayList<Integer>();
             Thread reading = Thread.ofVirtual().start(() -> read(client(one, "first"), read));
-            // Both have logged in by then, as they could not with the first password later.
             while (reading.isAlive() && !before.isDone() && size(read) == 0) Await.pause();
             List<BigInteger> old = List.of(serial(one), serial(two));
             for (int id = 0; id <= NODES; id++) renew(id);
             while (serial(one).equals(old.getFirst()) || serial(two).equals(old.getLast())) Await.pause();
+            int atRenewal = size(read);
+            while (reading.isAlive() && !before.isDone() && size(read) < atRenewal + 200) Await.pause();
+            // A new password ends the connections of the old one, so its clients finish first.
+            goesOn.set(false);
+            int sentBefore = before.get();
+            while (reading.isAlive() && size(read) < sentBefore) Await.pause();
+            reading.interrupt();
+            reading.join();
+            assertEquals(sentBefore, size(read));
+
             password(admin, "second", one, two);
+            goesOn.set(true);
+            read.clear();
+            reading = Thread.ofVirtual().start(() -> read(client(one, "second"), read));
             assertThrows(Refused.class, () -> ask(one, "first"));
             var after = writer(client(one, "second"));
             TimeUnit.SECONDS.sleep(2);
             goesOn.set(false);
 
-            int sent = before.get() + after.get();
+            int sent = sentBefore + after.get();
             try (var consumer = consumer(client(two, "second"))) {
                 long end = consumer.endOffsets(List.of(new TopicPartition("kept", 0))).values().iterator().next();
                 assertEquals(sent, end);
