@@ -126,7 +126,8 @@ class VendorsTest {
         try (var provider = new VendorMock(Vendor.OKTA, dir)) {
             provider.isDown = true;
             try (var node = new VendorNode(Vendor.OKTA, provider, dir,
-                    Map.of("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", "100"))) {
+                    Map.of("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", "100",
+                            "moldau.metrics.open", "true"))) {
                 HttpResponse<String> ready = node.call("", "/ready", null);
                 assertEquals(503, ready.statusCode());
                 assertTrue(ready.body().matches("(?s).*listener PEOPLE has no keys .* status 503.*"), ready.body());
