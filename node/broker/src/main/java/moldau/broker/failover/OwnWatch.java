@@ -20,6 +20,8 @@ public final class OwnWatch {
     private static final int TIMEOUT_FACTOR = 2;
     /// Looking for a hanging flush visits every partition, so it is done at every other pulse.
     private static final int FLUSH_CHECK_MS = 400;
+    /// A probe that is younger says nothing about its loop yet, so what the previous one found still holds.
+    private static final int ANSWER_MS = 100;
     /// For this long after an event loop was busy, slow writes are attributed to load, because reports of them lag
     /// behind.
     private static final int BUSY_MS = 6_000;
@@ -71,7 +73,7 @@ public final class OwnWatch {
         }
 
         void pulse(long nowMs) {
-            Stall stall = stall();
+            Stall stall = stall(nowMs);
             boolean hasEnded = lastStall != null && (stall == null || stall.sinceMs != lastStall.sinceMs);
             if (hasEnded && isWarm(lastStall)) delays.saw((nowMs - lastStall.sinceMs) / TIMEOUT_FACTOR, nowMs);
             lastStall = stall;
@@ -102,8 +104,9 @@ public final class OwnWatch {
             isPosted = false;
         }
 
-        Stall stall() {
-            return isPosted ? new Stall("event loop " + loop.index() + " has not run", movedMs) : flush;
+        Stall stall(long nowMs) {
+            boolean isOverdue = isPosted && nowMs - postedMs >= ANSWER_MS;
+            return isOverdue ? new Stall("event loop " + loop.index() + " has not run", movedMs) : flush;
         }
     }
 
@@ -155,7 +158,8 @@ public final class OwnWatch {
     Observation observation(int id, long epoch, long nowMs) {
         Stall longest = null;
         for (Probe each : probes) {
-            if (each.stall() instanceof Stall it && (longest == null || it.sinceMs < longest.sinceMs)) longest = it;
+            Stall stall = each.stall(nowMs);
+            if (stall != null && (longest == null || stall.sinceMs < longest.sinceMs)) longest = stall;
         }
         long forMs = longest == null ? 0 : nowMs - Math.max(longest.sinceMs, awakeSinceMs);
         long patienceMs = delays.patienceMs(nowMs);

@@ -48,6 +48,18 @@ class OwnWatchTest {
         assertEquals("log directory /a has completed no flush for 2000 ms", observation().detail());
     }
 
+    /// The controller of the same node asks for the confirmation before the loop has got to the next probe.
+    @Test
+    void aProbeOnItsWayDoesNotHideAHangingFlush() {
+        after(10_000);
+        flush = new OwnWatch.Stall("log directory /a has completed no flush", watched.clock().nowMs());
+        after(2_000);
+
+        watch.pulse(watched.clock().nowMs());
+
+        assertEquals(Symptom.STALLED, Symptom.of(observation().symptom()));
+    }
+
     @Test
     void aStallDuringTheWarmUpOrAPauseOfTheWholeNodeIsNotReported() {
         watched.host().pause(5_000 * MS);
