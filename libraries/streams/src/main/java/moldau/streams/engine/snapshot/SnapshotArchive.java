@@ -54,6 +54,7 @@ public final class SnapshotArchive {
     /// Caches the file hashes of each task's last snapshot, so that large files are not read again. Only the archiver
     /// thread uses it.
     private final Map<TaskId, Map<Version, String>> hashes = new HashMap<>();
+    private boolean hasWarnedOfPermissions;
 
     /// Is called after each copied chunk, and can abort the copy by throwing.
     public interface Progress {
@@ -127,8 +128,7 @@ public final class SnapshotArchive {
         try {
             SnapshotOffer offer = folder.snapshot(task, stores, made);
             if (offer.stores().isEmpty()) return false;
-            Path home = DurableFile.PRIVATE.createDirectories(
-                    DurableFile.PRIVATE.createDirectories(path).resolve(task.toString()));
+            Path home = DurableFile.PRIVATE.createDirectories(privateRoot().resolve(task.toString()));
             List<String> files = addFiles(task, offer, made, home, stores, written);
             byte[] list = new ArchivedSnapshot(wallMs, offer, files).write();
             long number = lists(task).stream().mapToLong(SnapshotArchive::number).max().orElse(0) + 1;
@@ -147,6 +147,15 @@ public final class SnapshotArchive {
         }
         prune(task);
         return true;
+    }
+
+    private Path privateRoot() throws IOException {
+        DurableFile.PRIVATE.createDirectories(path);
+        if (!hasWarnedOfPermissions && PrivateFiles.isOpen(path)) {
+            hasWarnedOfPermissions = true;
+            LOG.warn("{} cannot be made private, so check who can read the snapshots there.", path);
+        }
+        return path;
     }
 
     /// @param written gets each file that the archive did not have, before the file is written
