@@ -52,6 +52,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -139,41 +140,60 @@ class AccessEndsTest {
         }
     }
 
-    /// The producer is not idempotent, as librdkafka's is not, so a response that is lost shows as a duplicate.
     @Test
-    void theSamePasswordWithANewSaltDisturbsNobody() throws Exception {
-        addReader("sam");
-        acl("sam", AclPermissionType.ALLOW, AclOperation.WRITE, ResourceType.TOPIC, "sam");
+    void theSamePasswordWithANewSaltCostsNoRecordAndNoMembership() throws Exception {
+        Memberships it = storePasswordAgainUnderLoad("sam", Map.of());
+
+        assertEquals(it.before().memberId(), it.after().memberId());
+    }
+
+    /// By default Apache Kafka's consumer forgets its metadata when its only broker closes a connection, and then asks
+    /// for a rebalance itself. Without that, any rebalance would be the broker's.
+    @Test
+    void theBrokerStartsNoRebalanceForANewSalt() throws Exception {
+        Memberships it = storePasswordAgainUnderLoad("sue", Map.of("metadata.recovery.strategy", "none"));
+
+        assertEquals(it.before(), it.after());
+    }
+
+    private record Memberships(ConsumerGroupMetadata before, ConsumerGroupMetadata after) {}
+
+    /// Asserts that each record is written once and read once, and that the console's login goes on. The producer is
+    /// not idempotent, as librdkafka's is not, so a response that is lost shows as a duplicate.
+    private static Memberships storePasswordAgainUnderLoad(String user, Map<String, Object> ofConsumer)
+            throws Exception {
+        addReader(user);
+        acl(user, AclPermissionType.ALLOW, AclOperation.WRITE, ResourceType.TOPIC, user);
         var values = new ArrayList<String>();
         var sent = new ArrayList<Future<?>>();
-        try (var producer = new KafkaProducer<>(with(login(SCRAM, "sam", "first"), "enable.idempotence", "false"),
+        var settings = with(login(SCRAM, user, "first"), "group.id", user);
+        settings.putAll(ofConsumer);
+        try (var producer = new KafkaProducer<>(with(login(SCRAM, user, "first"), "enable.idempotence", "false"),
                         new StringSerializer(), new StringSerializer());
-                // Apache Kafka's consumer would forget its metadata when it loses its only broker, and then rebalance.
-                var consumer = consumer(with(with(login(SCRAM, "sam", "first"), "group.id", "sam"),
-                        "metadata.recovery.strategy", "none"));
-                var browser = new Visitor("sam", "first")) {
-            consumer.subscribe(List.of("sam"));
+                var consumer = consumer(settings); var browser = new Visitor(user, "first")) {
+            consumer.subscribe(List.of(user));
             Runnable work = () -> {
-                for (int i = 0; i < 20; i++) sent.add(producer.send(new ProducerRecord<>("sam", "" + sent.size())));
+                for (int i = 0; i < 20; i++) sent.add(producer.send(new ProducerRecord<>(user, "" + sent.size())));
                 consumer.poll(POLL).forEach(each -> values.add(each.value()));
                 consumer.commitSync();
             };
             while (values.isEmpty()) work.run();
-            var member = consumer.groupMetadata();
+            ConsumerGroupMetadata before = consumer.groupMetadata();
 
-            setPassword("sam", "first");
+            setPassword(user, "first");
             // The producer has a connection, and the consumer has two.
-            while (dismissed("sam") < 3) work.run();
-            for (int before = values.size(); values.size() < before + 200; ) work.run();
+            while (dismissed(user) < 3) work.run();
+            for (int read = values.size(); values.size() < read + 200; ) work.run();
 
             for (Future<?> each : sent) each.get();
-            long end = consumer.endOffsets(consumer.assignment()).get(new TopicPartition("sam", 0));
+            var partition = new TopicPartition(user, 0);
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
             assertEquals(sent.size(), end);
             while (values.size() < end) consumer.poll(POLL).forEach(each -> values.add(each.value()));
             assertEquals(IntStream.range(0, sent.size()).boxed().toList(),
                     values.stream().map(Integer::valueOf).sorted().toList());
-            assertEquals(member, consumer.groupMetadata());
             assertEquals(200, browser.get("/api/topics").statusCode());
+            return new Memberships(before, consumer.groupMetadata());
         }
     }
 
