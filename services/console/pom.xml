@@ -20,6 +20,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-records</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-http</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId></dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moldau-registry</artifactId>
   <name>moldau-registry</name>
-  <description>The schema registry, and records read and written by it.</description>
+  <description>The schema registry, and its converter for Kafka Connect.</description>
 
   <properties>
     <module.name>moldau.registry</module.name>
@@ -20,17 +20,8 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-records</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
-    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId></dependency>
-    <dependency><groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId></dependency>
-    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
-    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
-    <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
-    <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier><scope>test</scope></dependency>
     <!-- For the package `connect`, which runs only in a Connect worker. -->
     <dependency>

@@ -23,6 +23,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-records</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId></dependency>

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import moldau.client.Refused;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.wire.Errors;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
 
 /// The fields of a JSON request body. A missing or mistyped field is refused with status 400 and its name.
 public record JsonBody(Map<String, Object> fields) {

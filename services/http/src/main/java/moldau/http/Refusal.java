@@ -5,7 +5,7 @@ import java.util.concurrent.ExecutionException;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 import moldau.wire.Errors;
 import org.eclipse.jetty.http.HttpException;
 

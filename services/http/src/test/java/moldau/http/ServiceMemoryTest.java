@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import moldau.http.ServiceMemory.Charge;
 import moldau.http.ServiceMemory.Use;
-import moldau.registry.rule.RegistryError;
-import moldau.registry.store.SchemaDefinition;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
 import org.junit.jupiter.api.Test;
 
 class ServiceMemoryTest {

@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import moldau.base.Printable;
 import moldau.base.objectstore.ChunkSeal;
 import moldau.base.objectstore.KeyRing;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
 
 /// Encrypts and signs a [ManifestText], which makes it a file of format version 2.
 ///

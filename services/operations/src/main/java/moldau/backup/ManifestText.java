@@ -25,8 +25,8 @@ import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Summary;
 import moldau.backup.Manifest.Topic;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
 
 /// A manifest as a file: one JSON object per line. The first line has the format's version and the summary, and the
 /// last line has the checksum of all before it. [ManifestSeal] encrypts this text.

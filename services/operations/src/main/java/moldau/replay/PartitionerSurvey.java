@@ -12,8 +12,8 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
-import moldau.registry.key.KeyPartitioner;
-import moldau.registry.key.PartitionerEvidence;
+import moldau.records.key.KeyPartitioner;
+import moldau.records.key.PartitionerEvidence;
 import moldau.wire.Errors;
 
 /// Finds the partitioner of a topic's producers from the places of its newest keys. Older keys may have been written

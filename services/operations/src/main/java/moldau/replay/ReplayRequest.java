@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
-import moldau.registry.key.KeyPartitioner;
+import moldau.records.key.KeyPartitioner;
 
 /// Which records of a topic to send, and how.
 ///

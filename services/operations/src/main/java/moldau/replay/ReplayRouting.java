@@ -5,12 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Event;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
-import moldau.registry.key.KeyPartitioner;
-import moldau.registry.key.PartitionerEvidence;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.records.key.KeyPartitioner;
+import moldau.records.key.PartitionerEvidence;
 import moldau.replay.ReplayRequest.Option;
 import moldau.replay.ReplayTally.Remark;
 

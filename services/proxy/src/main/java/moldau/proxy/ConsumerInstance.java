@@ -21,7 +21,7 @@ import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
-import moldau.registry.format.JsonSpelling;
+import moldau.records.format.JsonSpelling;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -19,7 +19,7 @@ import moldau.client.engine.stored.TimeLookup;
 import moldau.http.HttpListener;
 import moldau.http.Logins;
 import moldau.proxy.JsonSlice.Members;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// The consumer instances of API v2, and the requests for them. Each user has names of their own, so nobody can reach
 /// another user's instance.

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import moldau.registry.key.KeyForm;
+import moldau.records.key.KeyForm;
 import moldau.wire.batch.SchemaMark;
 
 /// Finds the schema with which one caller's keys are encoded. New keys are spelled as the topic's stored keys are, or

@@ -10,7 +10,7 @@ import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 

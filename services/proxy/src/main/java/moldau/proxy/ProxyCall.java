@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import moldau.http.Call;
 import moldau.http.Callers;
 import moldau.http.ServiceMemory.Charge;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// A request of an authenticated caller.
 record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {

@@ -8,13 +8,13 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Producer;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.http.CallerClients;
 import moldau.http.Logins;
-import moldau.registry.key.KeyPlacement;
+import moldau.records.key.KeyPlacement;
+import moldau.records.subject.RegistryError;
 import moldau.registry.rest.RegistryClient;
-import moldau.registry.rule.RegistryError;
 
 /// The clients that the requests of one user share: one producer and one admin client.
 final class ProxyCaller implements Logins.Clients {

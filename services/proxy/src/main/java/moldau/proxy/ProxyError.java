@@ -2,7 +2,7 @@ package moldau.proxy;
 
 import moldau.client.Refused;
 import moldau.http.Refusal;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 import moldau.wire.Errors;
 
 /// A refusal, with the code by which clients of Confluent's REST Proxy know it. The first three digits of a code are

@@ -7,7 +7,7 @@ import moldau.http.Answerer;
 import moldau.http.Call;
 import moldau.http.Logins;
 import moldau.http.Routes;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// What happens around every request: the check of its origin, authentication, the limits, and the form of a refusal.
 final class ProxyRouter {

@@ -22,8 +22,8 @@ import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.QueueMember.Place;
 import moldau.proxy.QueueMember.Purpose;
-import moldau.registry.format.JsonSpelling;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.JsonSpelling;
+import moldau.records.json.PlainJson;
 
 /// The routes that take and acknowledge a share group's records. Brokers lock records for one member, so each `take`
 /// request borrows a member, and returns a receipt by which the acknowledgement finds that member. Only one request

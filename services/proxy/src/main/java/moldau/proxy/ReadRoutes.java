@@ -14,9 +14,9 @@ import moldau.http.Call;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.http.Refusal;
-import moldau.registry.format.JsonSpelling;
-import moldau.registry.json.PlainJson;
-import moldau.registry.record.Where;
+import moldau.records.condition.Where;
+import moldau.records.format.JsonSpelling;
+import moldau.records.json.PlainJson;
 
 /// Reads that need no consumer instance: a page from an offset, and server-sent events.
 final class ReadRoutes {

@@ -14,8 +14,8 @@ import moldau.client.Receipt;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.registry.key.KeyPartitioner;
-import moldau.registry.key.PlacedRecords;
+import moldau.records.key.KeyPartitioner;
+import moldau.records.key.PlacedRecords;
 import moldau.wire.batch.Header;
 
 /// The records of one request on their way to a topic. All are collected before the first is sent, so that a request

@@ -3,15 +3,15 @@ package moldau.proxy;
 import java.util.List;
 import java.util.Map;
 import moldau.http.ServiceMemory.Charge;
-import moldau.registry.format.JsonSpelling;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.JsonSpelling;
+import moldau.records.format.ParsedSchema;
+import moldau.records.format.SchemaType;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistryClient;
-import moldau.registry.rule.RegistryError;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.wire.batch.SchemaMark;
 
 /// A schema of the registry, which turns JSON into the bytes that a serializer would write.

@@ -1,6 +1,6 @@
 package moldau.proxy;
 
-import moldau.registry.format.ParsedSchema;
+import moldau.records.format.ParsedSchema;
 
 /// How API v3 finds the subject of a key or a value, by the names that Confluent's serializers use.
 enum SubjectStrategy {

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import moldau.client.Event;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
-import moldau.registry.format.DataType;
-import moldau.registry.format.JsonSpelling;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.DataType;
+import moldau.records.format.JsonSpelling;
+import moldau.records.json.PlainJson;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.io.SerializedString;
 

@@ -18,9 +18,9 @@ import moldau.client.Event;
 import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
-import moldau.registry.format.JsonSpelling;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.JsonSpelling;
+import moldau.records.format.SchemaType;
+import moldau.records.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
 
 /// One produce request of Confluent's API v3. Each record gets a report of its own, in the order of the records.

@@ -1,2 +1,2 @@
-/// A schema registry on the topic `_schemas`, and records read and written by it.
+/// A schema registry on the topic `_schemas`.
 package moldau.registry;

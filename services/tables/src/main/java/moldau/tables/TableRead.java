@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Received;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 import moldau.tables.parquet.DataFileWriter;
 import moldau.tables.parquet.KeyCopies;
 import moldau.tables.parquet.LastRows;

@@ -39,7 +39,7 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> MACHINERY =
             resideInAnyPackage("moldau.client.engine..", "moldau.client.net..", "moldau.streams.engine..");
 
-    private static final DescribedPredicate<JavaClass> SERVICES = resideInAnyPackage("moldau.http..",
+    private static final DescribedPredicate<JavaClass> SERVICES = resideInAnyPackage("moldau.http..", "moldau.records..",
             "moldau.registry..", "moldau.balance..", "moldau.status..", "moldau.history..", "moldau.backup..",
             "moldau.replay..", "moldau.console..", "moldau.proxy..", "moldau.tables..");
 
@@ -73,24 +73,25 @@ class ArchitectureTest {
             entry("broker", Set.of("base", "wire", "log", "replication", "state")),
             entry("client", Set.of("base", "wire")),
             entry("streams", Set.of("base", "wire", "client")),
-            entry("registry", Set.of("base", "wire", "client")),
-            entry("http", Set.of("base", "wire", "client", "registry")),
+            entry("records", Set.of("base", "wire", "client")),
+            entry("registry", Set.of("base", "wire", "client", "records")),
+            entry("http", Set.of("base", "wire", "client", "records", "registry")),
             entry("balance", Set.of("base", "wire", "client")),
             entry("status", Set.of("base", "wire", "client")),
-            entry("replay", Set.of("base", "wire", "client", "registry")),
-            entry("tables", Set.of("base", "wire", "client", "registry")),
+            entry("replay", Set.of("base", "wire", "client", "records", "registry")),
+            entry("tables", Set.of("base", "wire", "client", "records", "registry")),
             entry("history", Set.of()),
-            entry("backup", Set.of("base", "wire", "client", "registry", "status")),
-            entry("console", Set.of("base", "wire", "client", "registry", "http", "balance", "status", "history",
-                    "replay")),
-            entry("proxy", Set.of("base", "wire", "client", "registry", "http")),
-            entry("server", Set.of("base", "wire", "log", "replication", "state", "broker", "client", "registry",
-                    "http", "balance", "status", "history", "backup", "console", "proxy")),
+            entry("backup", Set.of("base", "wire", "client", "records", "registry", "status")),
+            entry("console", Set.of("base", "wire", "client", "records", "registry", "http", "balance", "status",
+                    "history", "replay")),
+            entry("proxy", Set.of("base", "wire", "client", "records", "registry", "http")),
+            entry("server", Set.of("base", "wire", "log", "replication", "state", "broker", "client", "records",
+                    "registry", "http", "balance", "status", "history", "backup", "console", "proxy")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("analytics", Set.of("base", "wire", "client", "streams", "http", "console")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams", "replay", "console",
-                    "registry", "http", "balance", "status", "history", "backup", "server", "analytics", "broker",
-                    "tables"))));
+                    "records", "registry", "http", "balance", "status", "history", "backup", "server", "analytics",
+                    "broker", "tables"))));
 
     /// The field is not static, because it would fill the heap of all tests that run later in this process.
     private final JavaClasses classes = ArchConfiguration.withThreadLocalScope(configuration -> {
@@ -133,8 +134,8 @@ class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> packagesMakeNoCircles() {
-        return Stream.of("analytics", "balance", "broker", "cli", "client", "console", "registry", "server", "streams",
-                        "tables")
+        return Stream.of("analytics", "balance", "broker", "cli", "client", "console", "records", "registry", "server",
+                        "streams", "tables")
                 .map(module -> DynamicTest.dynamicTest(module, () -> slices().assignedFrom(packagesOf(module))
                         .should().beFreeOfCycles().check(classes)));
     }

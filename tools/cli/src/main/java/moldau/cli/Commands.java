@@ -2,6 +2,7 @@ package moldau.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.failure.Exit;
 import moldau.cli.acl.AclCommand;
 import moldau.cli.analytics.AnalyticsCommand;
 import moldau.cli.apply.ApplyCommand;
@@ -43,7 +44,6 @@ import moldau.cli.session.Session;
 import moldau.cli.sql.SqlCommand;
 import moldau.cli.stream.StreamCommand;
 import moldau.cli.table.TableCommand;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.ClientsCommand;

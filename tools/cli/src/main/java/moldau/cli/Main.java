@@ -2,9 +2,9 @@ package moldau.cli;
 
 import java.security.Security;
 import java.util.List;
+import moldau.base.failure.Failure;
 import moldau.broker.logging.LogStream;
 import moldau.cli.options.SecretArguments;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Terminal;
 import moldau.client.net.ClientLog;

@@ -16,7 +16,7 @@ import moldau.base.audit.Actor;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.Outcome;
 import moldau.base.audit.Resource;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.server.NodeServer;
 import moldau.server.audit.AuditLine;
 import moldau.server.audit.AuditReader;

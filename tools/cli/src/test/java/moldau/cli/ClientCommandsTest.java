@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;

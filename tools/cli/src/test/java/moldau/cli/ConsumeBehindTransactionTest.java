@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.cli.terminal.Terminal;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.server.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package moldau.cli;
 
 import java.util.Arrays;
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.sim.Decoder;
 import moldau.base.sim.Decoders;
 import moldau.cli.apply.ClusterFileFuzz;
@@ -9,8 +11,6 @@ import moldau.cli.kafka.FilesFuzz;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Durations;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.topic.EventsFuzz;
 
 /// Every decoder of this module: command lines, the little languages in them, files to be dumped,

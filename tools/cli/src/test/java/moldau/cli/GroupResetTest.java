@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.status.OffsetPlan;
 import org.junit.jupiter.api.BeforeAll;

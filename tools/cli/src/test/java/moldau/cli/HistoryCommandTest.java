@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.stream.Stream;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.history.HistorySample;
 import moldau.history.Measure;
 import moldau.history.Measured;

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import org.junit.jupiter.api.Test;
 
 /// JSON files become records, and a number that may be a time is never read in silence.

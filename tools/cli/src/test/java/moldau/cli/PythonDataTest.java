@@ -14,7 +14,7 @@ import java.sql.ResultSet;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import org.junit.jupiter.api.Test;
 
 /// What pandas, polars and Pydantic write goes through the commands. [DataFramesTest] runs those programs themselves.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.cli.terminal.Terminal;
 import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;

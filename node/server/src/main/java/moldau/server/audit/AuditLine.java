@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import moldau.base.audit.Resource;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// A line of an audit log as [Ocsf] has written it, read back.
 ///

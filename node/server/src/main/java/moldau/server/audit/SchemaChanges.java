@@ -10,9 +10,9 @@ import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Outcome;
 import moldau.base.audit.Resource;
 import moldau.http.CallAudit;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
-import moldau.registry.rule.RegistryError;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SchemaStore;
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
 import moldau.status.Warning;
 import org.junit.jupiter.api.Test;
 

@@ -15,7 +15,7 @@ import moldau.http.CallerClients;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
-import moldau.registry.record.SearchBounds;
+import moldau.records.condition.SearchBounds;
 
 /// One search of a topic, from its newest records backwards. Each round reads one range of offsets (a stretch) per
 /// partition, until the page is full or the time is up. No record that can match is skipped: it is either examined,

@@ -17,9 +17,9 @@ import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.http.Refusal;
 import moldau.http.ServiceMemory;
-import moldau.registry.json.PlainJson;
-import moldau.registry.record.FieldPath;
-import moldau.registry.record.RecordFields;
+import moldau.records.json.PlainJson;
+import moldau.records.value.FieldPath;
+import moldau.records.value.RecordFields;
 
 /// A live chart of a topic's committed records, as a feed: the whole chart once a second.
 final class ChartApi {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import moldau.registry.json.PlainJson;
-import moldau.registry.record.FieldPath;
-import moldau.registry.record.RecordFields;
+import moldau.records.json.PlainJson;
+import moldau.records.value.FieldPath;
+import moldau.records.value.RecordFields;
 
 /// Counts, sums or averages of records by time and by a field, over a window that moves with the clock. Its memory is
 /// bounded: groups beyond a limit are added up as "other".

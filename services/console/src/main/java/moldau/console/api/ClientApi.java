@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Routes;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.status.ClientCensus;
 import moldau.status.ClientUsage;
 

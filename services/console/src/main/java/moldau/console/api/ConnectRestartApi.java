@@ -21,7 +21,7 @@ import moldau.http.JsonBody;
 import moldau.http.RecordReader;
 import moldau.http.Refusal;
 import moldau.http.Routes;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// Restarts a connector and its tasks by writing a restart request to the workers' config topic, as their leader does
 /// (KIP-745). So the caller's ACLs decide, and the node calls no URL that the writer of a status could choose.

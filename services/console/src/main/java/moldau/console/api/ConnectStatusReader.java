@@ -11,7 +11,7 @@ import moldau.http.CallerClients;
 import moldau.http.RecordReader;
 import moldau.http.RecordTooLarge;
 import moldau.http.ServiceMemory;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// Reads a Connect status topic within a time limit. The topic may be long, because it is compacted only now and then.
 /// So it is read in ranges, the newest first: when time runs out, connectors may be missing, but none is outdated.

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// The current state of connectors and tasks, built from the records of a Kafka Connect status topic. Any producer can
 /// fill that topic with anything, so the memory used here is limited. This class does no I/O.

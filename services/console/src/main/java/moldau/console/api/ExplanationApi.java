@@ -11,7 +11,7 @@ import moldau.client.Unreachable;
 import moldau.http.CallerClients;
 import moldau.http.Refusal;
 import moldau.http.Routes;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.status.explain.GroupExplanation;
 import moldau.status.explain.GroupSample;
 import moldau.status.explain.GroupSampler;

@@ -7,7 +7,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.http.RecordReader.Read;
 import moldau.http.ServiceMemory.Charge;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// Collects one second's new records for a page that follows a topic. Records beyond the limits are only counted.
 final class LiveRecords {

@@ -15,7 +15,7 @@ import moldau.http.CallerClients;
 import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.wire.message.AlterClientQuotasRequest;
 
 /// Quotas of users, client ids and IP addresses. An entity is an object such as `{"user": "ann", "client-id": null}`,

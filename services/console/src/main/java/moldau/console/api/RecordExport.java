@@ -17,9 +17,9 @@ import moldau.http.Call;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
-import moldau.registry.record.CsvCells;
-import moldau.registry.record.CsvColumns;
-import moldau.registry.record.RecordFields;
+import moldau.records.csv.CsvCells;
+import moldau.records.csv.CsvColumns;
+import moldau.records.value.RecordFields;
 
 /// The committed records that a search has found, whole, as a CSV file. They are read twice and never kept: first to
 /// learn the columns, then to send them. A file that lacks a part is named `TOPIC.partial.csv`, and the response has

@@ -11,21 +11,21 @@ import moldau.http.Call;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
-import moldau.registry.format.JsonSpelling;
-import moldau.registry.json.FieldSelection;
-import moldau.registry.key.KeyPartitioner;
-import moldau.registry.record.Decoded;
-import moldau.registry.record.LatestSchemas;
-import moldau.registry.record.LazyRecord;
-import moldau.registry.record.LikelyKeys;
-import moldau.registry.record.ReadAs;
-import moldau.registry.record.RecordDecoder;
-import moldau.registry.record.RecordFields;
-import moldau.registry.record.SearchBounds;
-import moldau.registry.record.UnreadRecords;
-import moldau.registry.record.Where;
+import moldau.records.condition.LikelyKeys;
+import moldau.records.condition.SearchBounds;
+import moldau.records.condition.UnreadRecords;
+import moldau.records.condition.Where;
+import moldau.records.format.JsonSpelling;
+import moldau.records.json.FieldSelection;
+import moldau.records.key.KeyPartitioner;
+import moldau.records.subject.RegistryError;
+import moldau.records.value.Decoded;
+import moldau.records.value.LatestSchemas;
+import moldau.records.value.LazyRecord;
+import moldau.records.value.ReadAs;
+import moldau.records.value.RecordDecoder;
+import moldau.records.value.RecordFields;
 import moldau.registry.rest.RegistryClient;
-import moldau.registry.rule.RegistryError;
 
 /// Decodes records and matches them against the filter of one search. Not thread-safe.
 final class RecordSearch implements LazyRecord.Parts {

@@ -18,11 +18,11 @@ import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.http.ServiceMemory.Charge;
 import moldau.http.ServiceMemory.Use;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RestRequest;
 import moldau.registry.rest.RestResponse;
-import moldau.registry.rule.RegistryError;
 
 /// Forwards the HTTP requests of the schema registry's API to the registry.
 public final class RegistryRoutes {

@@ -14,12 +14,12 @@ import moldau.http.CallerClients;
 import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistryClient;
-import moldau.registry.rule.RegistryError;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectVersion;
 
 /// Registers a schema's new version. The request has the subject's `name`, and the fields of the registry's own API.
 /// With `"dry": true`, the response only says whether the schema is compatible.

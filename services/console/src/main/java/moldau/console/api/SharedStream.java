@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import moldau.http.Call;
 import moldau.http.Events;
 import moldau.http.Refusal;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// One event stream that carries the feeds of all pages of a browser. Each feed has its own thread, and ends at its
 /// next event after it or the stream has been closed.

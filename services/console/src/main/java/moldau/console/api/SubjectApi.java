@@ -8,9 +8,9 @@ import java.util.Map;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Routes;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistryClient;
-import moldau.registry.store.SubjectVersion;
 
 /// Subjects and their versions, for the page of schemas.
 final class SubjectApi {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import moldau.client.Received;
 import moldau.console.api.ChartTally.Measure;
-import moldau.registry.record.FieldPath;
-import moldau.registry.record.RecordFields;
+import moldau.records.value.FieldPath;
+import moldau.records.value.RecordFields;
 import org.junit.jupiter.api.Test;
 
 class ChartTallyTest {

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import org.junit.jupiter.api.Test;
 
 class ConnectStatusesTest {

@@ -1,9 +1,9 @@
 package moldau.registry.connect;
 
-import static moldau.registry.format.ConnectMetadata.NAME;
-import static moldau.registry.format.ConnectMetadata.PARAMETERS;
-import static moldau.registry.format.ConnectMetadata.PRECISION;
-import static moldau.registry.format.ConnectMetadata.TYPE;
+import static moldau.records.format.ConnectMetadata.NAME;
+import static moldau.records.format.ConnectMetadata.PARAMETERS;
+import static moldau.records.format.ConnectMetadata.PRECISION;
+import static moldau.records.format.ConnectMetadata.TYPE;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;

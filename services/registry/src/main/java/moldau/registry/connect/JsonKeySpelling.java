@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.registry.format.DataType;
-import moldau.registry.format.Declaration;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.DataType;
+import moldau.records.format.Declaration;
+import moldau.records.json.PlainJson;
 import moldau.wire.batch.SchemaMark;
 
 /// How the keys of a topic spell what JSON Schema leaves open. Confluent's converter writes decimals in Base64, and

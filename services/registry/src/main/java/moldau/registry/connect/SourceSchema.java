@@ -1,13 +1,13 @@
 package moldau.registry.connect;
 
-import static moldau.registry.format.ConnectMetadata.DEFAULT;
-import static moldau.registry.format.ConnectMetadata.DOC;
-import static moldau.registry.format.ConnectMetadata.INTERNAL_TYPE;
-import static moldau.registry.format.ConnectMetadata.NAME;
-import static moldau.registry.format.ConnectMetadata.PARAMETERS;
-import static moldau.registry.format.ConnectMetadata.PRECISION;
-import static moldau.registry.format.ConnectMetadata.TYPE;
-import static moldau.registry.format.ConnectMetadata.VERSION;
+import static moldau.records.format.ConnectMetadata.DEFAULT;
+import static moldau.records.format.ConnectMetadata.DOC;
+import static moldau.records.format.ConnectMetadata.INTERNAL_TYPE;
+import static moldau.records.format.ConnectMetadata.NAME;
+import static moldau.records.format.ConnectMetadata.PARAMETERS;
+import static moldau.records.format.ConnectMetadata.PRECISION;
+import static moldau.records.format.ConnectMetadata.TYPE;
+import static moldau.records.format.ConnectMetadata.VERSION;
 
 import java.math.BigDecimal;
 import java.net.URLEncoder;
@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import moldau.registry.format.ConnectMetadata;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.ConnectMetadata;
+import moldau.records.json.PlainJson;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;

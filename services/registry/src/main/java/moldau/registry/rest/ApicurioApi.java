@@ -3,14 +3,14 @@ package moldau.registry.rest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.SchemaType;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rule.Candidate;
-import moldau.registry.rule.RegistryError;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 
 /// As much of Apicurio's own APIs, 2 and 3, as its serializers ask for. An artifact of the default group is the subject
 /// of its name, one of another group the subject `group:artifact`; global id and content id are both the schema's id.

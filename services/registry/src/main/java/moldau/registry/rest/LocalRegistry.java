@@ -2,10 +2,10 @@ package moldau.registry.rest;
 
 import java.util.List;
 import java.util.function.Supplier;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.registry.rule.RegistryError;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.records.subject.RegistryError;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
 import moldau.registry.store.Subjects;

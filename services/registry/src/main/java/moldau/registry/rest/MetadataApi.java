@@ -2,7 +2,7 @@ package moldau.registry.rest;
 
 import java.util.List;
 import moldau.base.MoldauVersion;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// Of Confluent's API: `/v1/metadata`, by which tools tell registries apart.
 final class MetadataApi {

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import moldau.client.net.Wait;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 
 /// Makes many reads of a registry at once, where its API has no request for all of them.
 final class ParallelReads {

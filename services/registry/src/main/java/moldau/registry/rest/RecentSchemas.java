@@ -6,10 +6,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rule.SubjectSettings;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// Answers the lookups of a reader that meets many schemas from one [RegistrySnapshot]. What the snapshot lacks is left

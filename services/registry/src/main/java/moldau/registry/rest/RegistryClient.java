@@ -11,21 +11,21 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
-import moldau.registry.rule.RegistryError;
+import moldau.records.format.ParsedSchema;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SchemaLookup;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.rule.SubjectSettings;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 
 /// What commands and the console ask of a registry, wherever it is. Methods block, and throw [RegistryError].
 ///
 /// A `scope` is a subject, a context, or [SubjectNames#ALL].
-public final class RegistryClient {
-    public static final String LATEST = "latest";
+public final class RegistryClient implements SchemaLookup {
 
     private final Registry registry;
     private final SchemaCache cache;
@@ -115,14 +115,14 @@ public final class RegistryClient {
         }
     }
 
-    /// @param version a number, which may be that of a deleted one, or [#LATEST]
+    @Override
     public SubjectVersion version(String subject, String version) {
         String target = path(subject) + "/versions/" + encoded(version) + "?deleted=" + !version.equals(LATEST);
         return find(it -> it.version(subject, version), found -> found.getFirst(),
                 () -> ask("GET", target, null, answer -> SubjectVersion.of(JsonFields.of(answer))));
     }
 
-    /// @param subject the subject that probably has this id, which selects the context; empty if none is known
+    @Override
     public SchemaDefinition byId(int id, String subject) {
         return find(it -> it.withId(id, subject), found -> found.getFirst().definition(), () -> askById(id, subject));
     }
@@ -138,20 +138,20 @@ public final class RegistryClient {
         }
     }
 
+    @Override
     public SchemaDefinition byGuid(UUID guid) {
         return find(it -> it.withGuid(guid), found -> found.getFirst().definition(),
                 () -> ask("GET", "/schemas/guids/" + guid, null, answer -> SchemaDefinition.of(JsonFields.of(answer))));
     }
 
+    @Override
     public int idOf(UUID guid) {
         String target = "/schemas/guids/" + guid + "/ids";
         return find(it -> it.withGuid(guid), found -> found.getFirst().id(), () -> ask("GET", target, null,
                 answer -> list(answer, each -> JsonFields.of(each).number("id")).stream().findFirst().orElse(0)));
     }
 
-    /// The subjects that have a schema, also in a deleted version.
-    ///
-    /// @param subject as for [#byId]
+    @Override
     public List<String> subjectsWith(int id, String subject) {
         return find(it -> it.withId(id, subject),
                 found -> found.stream().map(SubjectVersion::subject).distinct().toList(),
@@ -174,7 +174,7 @@ public final class RegistryClient {
         return recent == null ? asked.get() : recent.find(known, result, asked);
     }
 
-    /// Parses a schema, and fetches its references for that.
+    @Override
     public ParsedSchema parse(SchemaDefinition definition, String context) {
         return cache.parse(definition, context, (subject, number) -> version(subject, number.toString()));
     }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import moldau.base.Web;
 import moldau.base.fault.WebFault;
 import moldau.base.os.OsWeb;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 
 /// A registry at an address, ours or another that has Confluent's API. It keeps no thread, and follows no redirect:
 /// a password goes only where it was meant to.

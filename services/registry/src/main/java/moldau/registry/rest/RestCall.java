@@ -10,17 +10,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.json.JsonFields;
+import moldau.records.format.ParsedSchema;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rule.Candidate;
-import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.rule.SubjectSettings;
 import moldau.registry.store.Ruling;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaStore;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// One registry request in progress: its parsed path and query, the caller's permissions, and the snapshot of the

@@ -4,8 +4,8 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import moldau.registry.json.PlainJson;
-import moldau.registry.rule.RegistryError;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
 
 /// An HTTP response.
 ///

@@ -3,7 +3,7 @@ package moldau.registry.rest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 
 /// Maps the registry's HTTP methods and paths to handlers.
 final class RestRoutes {

@@ -9,16 +9,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import moldau.registry.json.JsonFields;
-import moldau.registry.rule.RegistryError;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition.Use;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rule.SubjectSettings;
 import moldau.registry.store.ReservedIds;
 import moldau.registry.store.Ruling;
-import moldau.registry.store.SchemaDefinition.Use;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SchemaStore;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// Copies the schemas of another registry over its REST API, with their versions and with the ids and GUIDs that

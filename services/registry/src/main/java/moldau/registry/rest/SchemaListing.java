@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// Reads all versions of a registry by Confluent's API.

@@ -13,10 +13,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import moldau.client.engine.admin.ClusterAdmin;
-import moldau.registry.json.JsonFields;
-import moldau.registry.rule.RegistryError;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectNames;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
 
 /// One caller's view of an external registry, which a node asks with a login of its own. The caller gets what
 /// [SubjectRights] would give in the built-in registry. A request that is not understood here needs the permission for

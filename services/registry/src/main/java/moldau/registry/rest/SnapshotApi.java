@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.stream.Collectors;
-import moldau.registry.json.PlainJson;
-import moldau.registry.store.SubjectVersion;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// `/v1/snapshot`, which only this registry has: all versions, configs and modes in one response. Confluent's API takes

@@ -3,13 +3,13 @@ package moldau.registry.rest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SubjectNames;
 import moldau.registry.rule.CompatibilityLevel;
 import moldau.registry.rule.Deletions;
-import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.RegistryMode;
 import moldau.registry.rule.SubjectSettings;
-import moldau.registry.store.SubjectNames;
 
 /// Of Confluent's API: `/config`, `/mode` and `/contexts`.
 final class SubjectSettingsApi {

@@ -5,17 +5,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.SchemaType;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rule.Candidate;
 import moldau.registry.rule.Deletions;
-import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SubjectSettings;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 
 /// Of Confluent's API: `/subjects`, `/schemas` and `/compatibility`.
 final class SubjectsApi {

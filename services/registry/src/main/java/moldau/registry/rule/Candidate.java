@@ -9,14 +9,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import moldau.base.Printable;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.format.SchemaType;
+import moldau.records.format.ParsedSchema;
+import moldau.records.format.SchemaType;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.ReservedIds;
 import moldau.registry.store.Ruling;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// A schema that a request submits to a subject. This class looks it up, checks its compatibility, and assigns its id

@@ -2,6 +2,7 @@ package moldau.registry.rule;
 
 import java.util.List;
 import java.util.Locale;
+import moldau.records.subject.RegistryError;
 
 /// How a new version must be compatible with the latest one, or with all if the level is transitive. Backward means
 /// that the new schema can read old data, and forward that old schemas can read new data.

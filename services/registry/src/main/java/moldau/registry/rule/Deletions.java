@@ -2,10 +2,11 @@ package moldau.registry.rule;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.Ruling;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// Deletes schemas, in two steps. A soft-deleted version is not listed, but its id still resolves. A permanent deletion

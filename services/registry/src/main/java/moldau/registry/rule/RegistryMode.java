@@ -2,6 +2,7 @@ package moldau.registry.rule;
 
 import java.util.List;
 import java.util.Locale;
+import moldau.records.subject.RegistryError;
 
 /// The mode of the registry, a context or a subject, which decides the changes that it accepts.
 public enum RegistryMode {

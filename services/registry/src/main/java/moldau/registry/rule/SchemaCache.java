@@ -7,11 +7,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.format.SchemaType;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
+import moldau.records.format.ParsedSchema;
+import moldau.records.format.SchemaType;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 
 /// Parses schemas with their references, and keeps them in an LRU cache. Thread-safe.
 public final class SchemaCache {

@@ -6,10 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SubjectNames;
 import moldau.registry.store.Ruling;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
 import moldau.registry.store.Subjects;
 
 /// Configs and modes. What a subject does not set comes from its context, and then from what is set for all.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
+import moldau.records.subject.SubjectVersion;
 import moldau.wire.batch.Batch;
 
 /// Leaves the next ids to the registry that this one was copied or restored from.

@@ -2,7 +2,9 @@ package moldau.registry.store;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 
 /// A record of `_schemas`, as Confluent's registry reads and writes it.
 ///
@@ -20,7 +22,7 @@ import moldau.registry.json.PlainJson;
 /// @param value null for a tombstone
 /// @param timestampMs [#UNTIMED] unless it was read from the topic
 public record SchemaRecord(String key, String value, long timestampMs) {
-    public static final long UNTIMED = -1;
+    public static final long UNTIMED = SubjectVersion.UNTIMED;
 
     /// The values of the field `keytype` in a record's key.
     enum KeyType { SCHEMA, DELETE_SUBJECT, CLEAR_SUBJECT, CONFIG, MODE, CONTEXT, NOOP }

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import moldau.registry.rule.RegistryError;
-import moldau.registry.store.SchemaDefinition;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 import org.junit.jupiter.api.Test;
 

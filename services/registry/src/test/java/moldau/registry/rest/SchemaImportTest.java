@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rule.SubjectSettings;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 import org.junit.jupiter.api.Test;
 

@@ -9,12 +9,13 @@ import java.util.Map;
 import moldau.base.sim.Choices;
 import moldau.base.sim.Generated;
 import moldau.base.sim.ReplayComparison;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.Ruling;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 import org.junit.jupiter.api.Test;
 

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.ParsedSchema;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.Ruling;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 import org.junit.jupiter.api.Test;
 

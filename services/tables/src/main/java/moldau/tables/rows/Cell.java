@@ -1,7 +1,7 @@
 package moldau.tables.rows;
 
-import moldau.registry.format.NamedBranch;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.NamedBranch;
+import moldau.records.json.PlainJson;
 
 /// Checks the decoded values of one place in a schema, and writes them as `RowFile` describes.
 @FunctionalInterface

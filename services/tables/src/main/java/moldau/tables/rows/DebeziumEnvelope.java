@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import moldau.registry.format.DataType;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.DataType;
+import moldau.records.json.PlainJson;
 
 /// How Debezium spells the change of a database's row.
 final class DebeziumEnvelope {

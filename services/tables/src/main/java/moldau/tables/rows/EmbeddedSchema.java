@@ -3,10 +3,10 @@ package moldau.tables.rows;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.registry.format.ConnectMetadata;
-import moldau.registry.format.Declaration;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.ConnectMetadata;
+import moldau.records.format.Declaration;
+import moldau.records.format.SchemaType;
+import moldau.records.json.PlainJson;
 
 /// A key or a value together with its schema, as Kafka Connect's `JsonConverter` writes them by default.
 record EmbeddedSchema(Map<?, ?> schema, Object payload) {

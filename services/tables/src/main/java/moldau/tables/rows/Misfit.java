@@ -1,7 +1,7 @@
 package moldau.tables.rows;
 
 import moldau.base.Printable;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// A record does not fit its columns. It becomes a row with its bytes and this message.
 final class Misfit extends RuntimeException {

@@ -1,10 +1,10 @@
 package moldau.tables.rows;
 
 import java.util.LinkedHashMap;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.PlainJson;
-import moldau.registry.record.ReadAs;
+import moldau.records.format.ParsedSchema;
+import moldau.records.format.SchemaType;
+import moldau.records.json.PlainJson;
+import moldau.records.value.ReadAs;
 
 /// How the user wants a topic's records to be read.
 ///

@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import moldau.registry.format.DataType;
-import moldau.registry.format.Declaration;
-import moldau.registry.format.SchemaType;
+import moldau.records.format.DataType;
+import moldau.records.format.Declaration;
+import moldau.records.format.SchemaType;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 

@@ -11,8 +11,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import java.util.function.Function;
-import moldau.registry.format.DataType;
-import moldau.registry.format.LogicalType;
+import moldau.records.format.DataType;
+import moldau.records.format.LogicalType;
 import org.apache.iceberg.types.Types;
 
 /// The columns of dates and times. Iceberg's timestamps have microseconds, so finer digits are cut off. Times of day

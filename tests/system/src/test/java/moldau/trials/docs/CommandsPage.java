@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.base.failure.Exit;
 import moldau.cli.Main;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 
 /// Writes the command reference from the `--help` of every command that shell completion offers.

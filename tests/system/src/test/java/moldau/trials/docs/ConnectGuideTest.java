@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.base.settings.PropertiesText;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.trials.kit.FreePort;
 import moldau.trials.node.Browser;
 import org.junit.jupiter.api.Tag;

@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.TestNode;
 import org.junit.jupiter.api.Tag;

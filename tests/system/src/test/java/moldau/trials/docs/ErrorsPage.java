@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.wire.Errors;
 
 /// Writes the reference of error codes. The protocol's codes and their texts come from [Errors]. Moldau's own codes

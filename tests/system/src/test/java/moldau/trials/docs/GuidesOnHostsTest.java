@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.trials.hosts.Host;
 import moldau.trials.hosts.HostNode;
 import moldau.trials.hosts.Lan;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// Random rows of times and numbers, as a table of PostgreSQL and as the records of a topic. Those are Avro with
 /// Debezium's types, or nested JSON without a schema.

@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.broker.config.NodeSettings;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.SchemaDefinition;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
-import moldau.registry.store.SchemaDefinition;
 import moldau.server.NodeServer;
 import moldau.trials.kit.FreePort;
 

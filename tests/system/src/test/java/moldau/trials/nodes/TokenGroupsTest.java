@@ -28,7 +28,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.TestNode;

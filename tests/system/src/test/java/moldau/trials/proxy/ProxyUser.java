@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import javax.net.SocketFactory;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// Sends requests to a REST proxy on loopback, each on a connection of its own. In bodies, `'` stands for `"`.
 ///

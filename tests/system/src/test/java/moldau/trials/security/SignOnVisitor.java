@@ -13,7 +13,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// Sends what a browser sends for single sign-on, one step at a time. Its cookies can be copied.
 final class SignOnVisitor {

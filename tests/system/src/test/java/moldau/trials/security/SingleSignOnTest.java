@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.NodeProcess;
 import moldau.trials.node.Browser;

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.trials.kit.Await;
 import moldau.trials.security.Vendor.Trait;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,6 @@
 package moldau.trials.tables;
 
-import static moldau.registry.json.PlainJson.object;
+import static moldau.records.json.PlainJson.object;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.trials.tables.Shape.Scalar;
 import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;

@@ -1,12 +1,12 @@
 package moldau.trials.tables;
 
-import static moldau.registry.json.PlainJson.object;
+import static moldau.records.json.PlainJson.object;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.trials.tables.Shape.Scalar;
 
 /// JSON with a JSON Schema.

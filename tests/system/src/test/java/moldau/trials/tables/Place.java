@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.trials.kit.Await;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.JavaCommand;

@@ -15,7 +15,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import moldau.cli.acl.Rules;
 import moldau.client.engine.admin.ClusterAdmin;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.HostRange;
 import moldau.status.AclFlaws;

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.DurableFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau apply FILE` and `moldau apply --export [FILE]`.

@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.base.Printable;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.net.Wait;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 
 /// Applies a file once: plans, has the cluster validate every step, makes the changes, and reads the result back.
 ///

@@ -3,7 +3,7 @@ package moldau.cli.apply;
 import java.util.stream.IntStream;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 import moldau.wire.Errors;
 
 /// Classifies the errors that a cluster or a schema registry returns.

@@ -3,13 +3,13 @@ package moldau.cli.apply;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.schema.SchemaSource;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
-import moldau.registry.store.SchemaDefinition;
+import moldau.records.format.SchemaType;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.SchemaDefinition;
 
 /// One version of a subject, as a file has it.
 ///

@@ -1,8 +1,8 @@
 package moldau.cli.apply;
 
 import moldau.base.Printable;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 
 /// Why a file cannot be applied, and the line to correct.
 final class FileProblem extends RuntimeException {

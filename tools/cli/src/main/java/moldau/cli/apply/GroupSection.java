@@ -11,11 +11,11 @@ import java.util.function.Predicate;
 import moldau.backup.BackupFailure;
 import moldau.backup.Inventory;
 import moldau.broker.config.ConfigSource;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.AdminConfigs;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsResponse;
 

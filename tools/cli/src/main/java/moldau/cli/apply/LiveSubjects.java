@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistrySnapshot;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// The part of a registry that a cluster file describes: the versions that are not deleted, and the configs.

@@ -6,15 +6,15 @@ import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistrySnapshot;
 import moldau.registry.rule.Candidate;
-import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.rule.SubjectSettings;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// Writes the section `schemas`. It has neither ids nor version numbers, because each registry gives its own.

@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RegistrySnapshot;
 import moldau.registry.rule.Candidate;
 import moldau.registry.rule.CompatibilityLevel;
 import moldau.registry.rule.Deletions;
-import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.rule.SubjectSettings;
 import moldau.registry.store.Ruling;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
 /// Plans changes of the registry by making them in a copy, under the registry's own rules. The API could not validate

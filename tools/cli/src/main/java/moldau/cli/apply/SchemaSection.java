@@ -3,8 +3,8 @@ package moldau.cli.apply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.records.subject.SubjectNames;
 import moldau.registry.rule.CompatibilityLevel;
-import moldau.registry.store.SubjectNames;
 import moldau.status.BrokerVendor;
 
 /// The `schemas` section of a cluster file: compatibility levels, and the schema versions that subjects must have.

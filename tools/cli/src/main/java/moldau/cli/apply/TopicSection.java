@@ -20,7 +20,7 @@ import moldau.client.engine.admin.AdminTopics;
 import moldau.client.engine.admin.BulkCall;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.TopicSpec;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.replay.ReplayRequest;
 import moldau.state.cluster.TopicNames;
 import moldau.wire.message.CreateTopicsRequest;

@@ -3,9 +3,9 @@ package moldau.cli.broker;
 import java.util.List;
 import java.util.Set;
 import moldau.balance.plan.BalancePlan;
+import moldau.base.failure.Exit;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau balance --plan|--apply`: pursues all goals of the planner once. With `--replicas`, partitions that have

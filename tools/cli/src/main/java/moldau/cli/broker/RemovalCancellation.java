@@ -5,8 +5,8 @@ import moldau.balance.CommandedMoves;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.ClusterLayout.Presence;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.TopicPartition;
 

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.FileTree;
 import moldau.cli.local.Launcher;
 import moldau.cli.local.LocalCluster;
@@ -13,8 +15,6 @@ import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ShellWords;
 import moldau.cli.terminal.Terminal;
 

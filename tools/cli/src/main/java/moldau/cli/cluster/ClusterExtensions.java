@@ -3,10 +3,10 @@ package moldau.cli.cluster;
 import java.io.PrintStream;
 import java.util.List;
 import moldau.base.Printable;
+import moldau.base.failure.Exit;
 import moldau.cli.cluster.ExtensionSurvey.Use;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 

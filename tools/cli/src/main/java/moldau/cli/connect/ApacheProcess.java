@@ -15,10 +15,10 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.local.JmxPort;
 import moldau.cli.local.SecretFile;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// One of Apache's programs in a JVM of its own, which shares this process's output and never outlives it.
 /// Its settings are in a temporary directory that only this user can enter.

@@ -8,10 +8,10 @@ import static moldau.cli.connect.ApacheJars.STANDALONE;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// The `connect-*.sh` scripts. They take the arguments of Apache's scripts, and print Apache's whole log.

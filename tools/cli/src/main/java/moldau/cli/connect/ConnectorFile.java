@@ -11,11 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Utf8Text;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.PropertiesText;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// A connector's settings from a file: properties, a JSON object of settings, or the JSON that `POST /connectors`
 /// takes. References such as `${env:NAME}` stay as they are, for the worker to resolve.

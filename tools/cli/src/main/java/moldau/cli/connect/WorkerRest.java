@@ -14,13 +14,13 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Web;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.WebFault;
 import moldau.base.os.OsWeb;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.client.net.Wait;
+import moldau.records.json.PlainJson;
 import moldau.registry.connect.RestAdmission;
-import moldau.registry.json.PlainJson;
 
 /// The REST API of the worker that this command has started.
 final class WorkerRest {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.cli.local.ShownSecret;
@@ -11,15 +13,13 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.console.Console;
 import moldau.console.StandaloneConsole;
 import moldau.console.StandaloneConsole.Mode;
 import moldau.http.CallerClients;
-import moldau.registry.store.SubjectNames;
+import moldau.records.subject.SubjectNames;
 
 /// `moldau console`: serves the web console for the command's cluster until it is stopped.
 public final class ConsoleCommand {

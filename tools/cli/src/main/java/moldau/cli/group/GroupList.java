@@ -2,9 +2,9 @@ package moldau.cli.group;
 
 import java.util.List;
 import java.util.Locale;
+import moldau.base.failure.Exit;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;

@@ -1,14 +1,14 @@
 package moldau.cli.group;
 
 import java.util.List;
+import moldau.base.failure.Exit;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.engine.admin.GroupDescription;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.GroupDescription;
 
 /// `moldau group members NAME`: who is in a group, what each has and, in a consumer group, is to have.
 final class GroupMembers {

@@ -2,10 +2,9 @@ package moldau.cli.json;
 
 import java.nio.charset.Charset;
 import java.util.List;
-import moldau.cli.csv.CsvOptions;
-import moldau.cli.csv.CsvTimes;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
+import moldau.records.csv.CsvTimes;
 
 /// What the command line says about inputs whose JSON values become records.
 ///
@@ -36,6 +35,6 @@ public record JsonOptions(String arrayField, String keyField, String timeField, 
         given.exclude("--key", "--key-field");
         if (!areGiven(given)) given.require("--charset", "--csv");
         return new JsonOptions(given.get("--array-field", null), given.get("--key-field", null),
-                given.get("--time-field", null), CsvTimes.of(given), CsvOptions.charset(given));
+                given.get("--time-field", null), CsvArguments.times(given), CsvArguments.charset(given));
     }
 }

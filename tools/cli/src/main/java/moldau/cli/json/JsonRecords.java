@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import moldau.base.Printable;
-import moldau.cli.csv.CsvProblems;
-import moldau.cli.csv.CsvTimes;
 import moldau.client.Event;
-import moldau.registry.json.PlainJson;
-import moldau.registry.record.FieldPath;
+import moldau.records.csv.CsvProblems;
+import moldau.records.csv.CsvTimes;
+import moldau.records.json.PlainJson;
+import moldau.records.value.FieldPath;
 
 /// Makes records of the values of one [JsonFile], with the keys and timestamps that their fields give.
 public final class JsonRecords {

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.base.Digits;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Failure;
 
 /// What `kafka-console-consumer.sh` refuses before it connects to anything, in Kafka's order and words.
 final class ConsoleConsumerChecks {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 import moldau.client.Received;
 import moldau.wire.batch.Header;
 

@@ -2,13 +2,13 @@ package moldau.cli.kafka;
 
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.QueueReader;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.client.consumer.AcknowledgeType;

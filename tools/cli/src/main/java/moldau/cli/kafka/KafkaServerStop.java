@@ -3,12 +3,12 @@ package moldau.cli.kafka;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.local.Launcher;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.server.StartedSettings;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `kafka-server-stop.sh`: asks every node of this machine's user that was started with a

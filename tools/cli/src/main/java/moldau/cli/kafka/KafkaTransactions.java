@@ -2,14 +2,14 @@ package moldau.cli.kafka;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.kafka.tool.Argparse;
 import moldau.cli.kafka.tool.TabbedTable;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.client.Event;
 import moldau.wire.batch.Header;
 

@@ -1,6 +1,8 @@
 package moldau.cli.kafka;
 
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.kafka.dump.KafkaDumpLog;
 import moldau.cli.kafka.groups.KafkaConsumerGroups;
 import moldau.cli.kafka.groups.KafkaGroups;
@@ -16,8 +18,6 @@ import moldau.cli.kafka.storage.KafkaFeatures;
 import moldau.cli.kafka.storage.KafkaStorage;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.server.ServerStart;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;

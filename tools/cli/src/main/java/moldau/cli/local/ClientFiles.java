@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.InlineStores;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.wire.sasl.Jaas;
 
 /// Writes the files with which a user's clients connect. The three families of clients name their settings differently,

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.PropertiesText;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// Resolves config provider placeholders in a properties file (KIP-297, KIP-421), which keep secrets out of it:
 ///

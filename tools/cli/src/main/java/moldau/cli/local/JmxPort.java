@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.TokenFile;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// The settings of the JDK's management agent for `JMX_PORT`, where the user has not said how callers log in. JMX shows
 /// the names of topics and can dump the heap, so a process with secrets allows only one user, who can only read.

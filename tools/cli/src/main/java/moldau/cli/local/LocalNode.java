@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.PrivateFiles;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.client.net.Wait;
 
 /// One node of a local cluster: a folder with its settings, its data and what it printed.

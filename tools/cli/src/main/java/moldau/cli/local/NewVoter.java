@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import moldau.base.Endpoint;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.Malformed;
 import moldau.base.os.MachineName;
 import moldau.base.settings.PropertiesText;
 import moldau.broker.config.Listener;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.wire.Uuid;
 import moldau.wire.message.AddRaftVoterRequest;
 

@@ -3,8 +3,8 @@ package moldau.cli.local;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 
 /// The directories that nodes create in their working directory. Commands run there use them to find the node's
 /// address.

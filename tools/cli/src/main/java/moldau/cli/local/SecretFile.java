@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import moldau.base.Utf8Text;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.DurableFile;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// Writes files that only their owner can read, from the moment they are created.
 public final class SecretFile {

@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.PropertiesText;
 import moldau.broker.config.NodeSettings;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// Reads a node's or a client's properties file that the user has named.
 public final class SettingsFile {

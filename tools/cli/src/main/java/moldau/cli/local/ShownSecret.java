@@ -3,9 +3,9 @@ package moldau.cli.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.DurableFile;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// Hands a new secret to the user. Output that is no terminal may end in a log, so it gets only the name of a file.

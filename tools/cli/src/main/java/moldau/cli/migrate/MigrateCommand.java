@@ -13,13 +13,13 @@ import java.util.List;
 import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.base.Utf8Text;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.DurableFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau migrate imports DIR [--dry-run]`: rewrites source files to use Moldau's client and Streams libraries instead

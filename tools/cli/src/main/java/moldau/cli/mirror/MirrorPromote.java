@@ -4,11 +4,11 @@ import static moldau.cli.mirror.MirrorCommand.say;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.mirror.RecordComparison.Verdict;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;

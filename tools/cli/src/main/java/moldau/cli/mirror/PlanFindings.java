@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import moldau.broker.mirror.MirrorNotes;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorReport;
 

@@ -2,7 +2,7 @@ package moldau.cli.options;
 
 import java.util.List;
 import java.util.stream.Stream;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 
 /// The commands of `moldau` and their verbs, as `commands.txt` declares them. Completion, the command reference and the
 /// messages about a misspelt command follow from this. A command that runs does not read the file.

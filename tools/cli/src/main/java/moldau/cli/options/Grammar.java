@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Spelling;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 
 /// The options of one command, and the reading of a command line by them: `--name value`,
 /// `--name=value`, `-n 10`, `-n10`, and `--` before words that begin with a dash.

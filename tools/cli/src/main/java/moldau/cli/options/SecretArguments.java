@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 
 /// Refuses a password among the arguments of this process, which every user of the machine can list.
 ///

@@ -7,8 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 
 /// Serves a stub `/metrics` that reports an empty metadata log while this pod waits for the cluster id. The first pod
 /// generates that id only after every controller has reported an empty log, so without the stub they would deadlock.

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// The Secrets and ConfigMaps of a namespace, as texts by their keys.
 ///

@@ -54,7 +54,7 @@ record NodeCertificate(X509Certificate certificate) {
         return "User:" + subject;
     }
 
-    /// @throws moldau.cli.terminal.Failure if nodes or clients would reject the certificate at one of these hosts
+    /// @throws moldau.base.failure.Failure if nodes or clients would reject the certificate at one of these hosts
     void expectToServe(List<String> hosts) {
         try {
             List<String> usages = certificate.getExtendedKeyUsage();

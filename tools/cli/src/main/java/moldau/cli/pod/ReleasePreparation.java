@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.failure.Exit;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau prepare-release NAME`: generates the credentials that a release of the Helm chart lacks, and stores them in

@@ -1,19 +1,19 @@
 package moldau.cli.quorum;
 
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.local.NewVoter;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.engine.admin.AdminQuorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeQuorumResponse;
 

@@ -1,8 +1,8 @@
 package moldau.cli.quorum;
 
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.local.NewVoter;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.client.engine.admin.AdminQuorum;
 import moldau.wire.Uuid;
 

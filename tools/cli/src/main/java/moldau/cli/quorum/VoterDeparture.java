@@ -2,10 +2,10 @@ package moldau.cli.quorum;
 
 import java.util.List;
 import java.util.Optional;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.broker.config.QuorumSettings;
 import moldau.cli.session.ClusterClients;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.AdminConfigs;

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 
 /// The five quota types, each with its command-line option and its Kafka config key.
 enum QuotaOption {

@@ -6,22 +6,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import moldau.base.Printable;
+import moldau.base.failure.Exit;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.CompatibilityLevel;
-import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.RegistryMode;
-import moldau.registry.store.SchemaDefinition;
-import moldau.registry.store.SubjectNames;
-import moldau.registry.store.SubjectVersion;
 
 /// `moldau schema ls|get|add|check|delete|config`.
 public final class SchemaCommand {

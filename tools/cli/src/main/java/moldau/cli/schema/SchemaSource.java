@@ -10,15 +10,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import moldau.base.Utf8Text;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.registry.format.SchemaType;
-import moldau.registry.json.PlainJson;
+import moldau.records.format.SchemaType;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.SchemaDefinition;
 import moldau.registry.rule.Candidate;
-import moldau.registry.store.SchemaDefinition;
 
 /// Reads a schema from a file in any common encoding, with its type and references from the command's options.
 public final class SchemaSource {

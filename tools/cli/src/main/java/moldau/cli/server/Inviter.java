@@ -8,11 +8,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.tls.Authority;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.SettingsFile;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.server.MetricsAccess;
 
 /// The secure node in the working directory, as the one that lets others in. It knows where to wait for them, and

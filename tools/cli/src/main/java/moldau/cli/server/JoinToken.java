@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
+import moldau.base.failure.Failure;
 import moldau.cli.local.SecretFile;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.Terminal;
 

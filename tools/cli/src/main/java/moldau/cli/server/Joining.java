@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Endpoint;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// A node of a cluster without TLS and logins: `--listen` founds one, `--join` adds a node to it. What

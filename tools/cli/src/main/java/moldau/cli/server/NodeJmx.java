@@ -2,10 +2,10 @@ package moldau.cli.server;
 
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.broker.config.NodeSettings;
 import moldau.cli.local.JmxPort;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.server.Strangers;
 import org.slf4j.LoggerFactory;
 

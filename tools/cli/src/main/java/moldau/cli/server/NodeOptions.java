@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.broker.config.EnvironmentSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// Which node a command is about: a `server.properties`, changes to it, or the development node.
 ///

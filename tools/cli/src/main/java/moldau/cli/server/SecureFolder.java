@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.tls.Authority;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SettingsFile;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// Reads the settings and certificates that [Securing] has created in the working directory.
 final class SecureFolder {

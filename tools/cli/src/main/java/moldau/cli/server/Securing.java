@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import moldau.base.Endpoint;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
 import moldau.base.tls.Authority.Spec;
@@ -22,8 +24,6 @@ import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SecretFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.server.MetricsAccess;
 

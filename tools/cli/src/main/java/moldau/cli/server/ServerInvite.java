@@ -5,13 +5,13 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.local.NodeFile;
 import moldau.cli.local.SecretFile;
 import moldau.cli.local.ShownSecret;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau server invite`: issues short-lived, single-use tokens with which other nodes join this secure cluster. It

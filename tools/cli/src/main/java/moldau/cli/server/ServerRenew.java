@@ -8,13 +8,13 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.tls.Authority;
 import moldau.cli.local.SecretFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau server renew`: gives the local secure node a new key and certificate. The CA stays the same, so clients need

@@ -1,6 +1,8 @@
 package moldau.cli.server;
 
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.config.NodeSettings;
@@ -8,8 +10,6 @@ import moldau.broker.copy.SnapshotRestore;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.NewerMetadata;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.server.NodeStorage;
 

@@ -6,11 +6,11 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import moldau.base.Amounts;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.broker.config.NodeSettings;
 import moldau.cli.local.NodeFile;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.broker.config.NodeSettings;
 import moldau.cli.local.Launcher;
 import moldau.cli.local.NodeFile;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau server stop`: asks the node to end in good order, and waits until it did.

@@ -16,7 +16,7 @@ public final class StartedSettings {
     private StartedSettings() {}
 
     /// @param words the process's arguments after the main class
-    /// @throws moldau.cli.terminal.Failure if its options or its file cannot be read
+    /// @throws moldau.base.failure.Failure if its options or its file cannot be read
     public static Map<String, String> of(ProcessHandle process, List<String> words) {
         String first = words.isEmpty() ? "" : words.getFirst();
         boolean isScript = first.equals("kafka-server-start");

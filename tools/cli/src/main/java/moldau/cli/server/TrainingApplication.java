@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.cli.terminal.Exit;
+import moldau.base.failure.Exit;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.common.serialization.ByteArraySerializer;
 import moldau.client.consumer.KafkaConsumer;

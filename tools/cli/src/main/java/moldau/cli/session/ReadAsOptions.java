@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.registry.record.ReadAs;
+import moldau.records.value.ReadAs;
 
 /// `--key-as` and `--value-as`, for all topics of a command or, as `orders=integer`, for one.
 ///

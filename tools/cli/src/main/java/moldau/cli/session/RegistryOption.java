@@ -4,18 +4,18 @@ import java.util.Map;
 import java.util.Optional;
 import moldau.base.Printable;
 import moldau.base.Web;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.http.RouteOptions;
 import moldau.base.os.OsWeb;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.records.subject.RegistryError;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
-import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
 
 /// Chooses a command's schema registry: a remote one by its URL, or else the built-in one, accessed through its topic

@@ -1,8 +1,8 @@
 package moldau.cli.sql;
 
 import java.time.Instant;
-import moldau.registry.format.TimeText;
-import moldau.registry.record.ReadAs;
+import moldau.records.format.TimeText;
+import moldau.records.value.ReadAs;
 import org.duckdb.DuckDBColumnType;
 
 /// The scalar column types. Times and JSON are passed to DuckDB as numbers and strings, and the table's view converts

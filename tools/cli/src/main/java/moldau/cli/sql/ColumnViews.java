@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.cli.sql.FieldUse.Kind;
 import moldau.cli.sql.TopicColumns.Column;
-import moldau.registry.format.DataType;
+import moldau.records.format.DataType;
 
 /// Chooses the types in which one query sees a topic's fields, and notes what the user has to know about them.
 ///

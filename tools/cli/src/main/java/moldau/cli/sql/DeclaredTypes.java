@@ -3,7 +3,7 @@ package moldau.cli.sql;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Set;
-import moldau.registry.format.DataType;
+import moldau.records.format.DataType;
 
 /// Converts a schema's types to SQL types. Untyped and recursive parts become [ColumnType#UNKNOWN], and are then
 /// inferred from the records.

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import moldau.registry.format.NamedBranch;
+import moldau.records.format.NamedBranch;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /// The fast path for values with a schema. It makes the cells of ordinary decoded values, without writing and parsing

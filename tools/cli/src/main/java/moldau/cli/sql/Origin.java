@@ -3,8 +3,8 @@ package moldau.cli.sql;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import moldau.registry.format.DataType;
-import moldau.registry.format.LogicalType;
+import moldau.records.format.DataType;
+import moldau.records.format.LogicalType;
 
 /// What is known about the values of an expression, which mostly come from a topic's field.
 ///

@@ -1,9 +1,9 @@
 package moldau.cli.sql;
 
 import java.io.PrintStream;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 
 /// How `--memory`, which is for the whole process, is divided. The launcher gives the heap a quarter. DuckDB gets what
 /// the heap, the JVM itself and the threads leave.

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import moldau.registry.format.DataType;
-import moldau.registry.format.NamedRecord;
-import moldau.registry.format.ParsedSchema;
-import moldau.registry.format.SchemaType;
-import moldau.registry.format.SpelledDecimals;
-import moldau.registry.format.TypeNames;
-import moldau.registry.json.PlainJson;
-import moldau.registry.record.Decoded;
-import moldau.registry.record.LatestSchemas;
-import moldau.registry.record.RecordDecoder;
+import moldau.records.format.DataType;
+import moldau.records.format.NamedRecord;
+import moldau.records.format.ParsedSchema;
+import moldau.records.format.SchemaType;
+import moldau.records.format.SpelledDecimals;
+import moldau.records.format.TypeNames;
+import moldau.records.json.PlainJson;
+import moldau.records.value.Decoded;
+import moldau.records.value.LatestSchemas;
+import moldau.records.value.RecordDecoder;
 
 /// Finds the types that schemas declare for a topic's records, and applies the latest schema's types to the topic's
 /// columns. Thread-safe.

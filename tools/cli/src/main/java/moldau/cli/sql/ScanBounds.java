@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import moldau.registry.record.CsvColumns;
+import moldau.records.csv.CsvColumns;
 
 /// The partitions, offsets and times outside of which a query needs no record of a topic. The bounds may be wider than
 /// the query's conditions, because DuckDB still applies those.

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 
 /// The release that a script was written for, as `MOLDAU_COMPAT` names it. It decides what a query means that has
 /// meant two things.

@@ -1,8 +1,8 @@
 package moldau.cli.sql;
 
 import java.time.Duration;
-import moldau.registry.format.LogicalType;
-import moldau.registry.format.LogicalType.Kind;
+import moldau.records.format.LogicalType;
+import moldau.records.format.LogicalType.Kind;
 
 /// A time, a date or a duration that SQL sees as a number, a text or an object, because its schema spells it so.
 ///

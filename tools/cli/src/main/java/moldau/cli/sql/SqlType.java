@@ -2,8 +2,8 @@ package moldau.cli.sql;
 
 import java.math.BigDecimal;
 import java.util.function.Predicate;
-import moldau.registry.json.FieldSelection;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.FieldSelection;
+import moldau.records.json.PlainJson;
 import org.duckdb.DuckDBColumnType;
 
 /// The type of a column, or of a value within one. Nested values travel to DuckDB as JSON, and the table's view

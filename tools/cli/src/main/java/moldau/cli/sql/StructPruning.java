@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeSet;
-import moldau.registry.format.DataType;
-import moldau.registry.json.FieldSelection;
+import moldau.records.format.DataType;
+import moldau.records.json.FieldSelection;
 
 /// Leaves out the fields of struct columns that a query cannot reach, so that they are never decoded. DuckDB says
 /// only which columns it needs. Unlike [FieldUses] this never guesses: a struct stays whole unless each mention of its

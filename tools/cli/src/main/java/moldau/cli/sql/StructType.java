@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import moldau.registry.json.FieldSelection;
+import moldau.records.json.FieldSelection;
 
 /// The type of a nested record.
 final class StructType implements SqlType {

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import moldau.base.Printable;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// A node of a query as DuckDB's parser describes it in JSON. A part that is missing is an empty node.
 record SyntaxTree(Map<?, ?> parts) {
-    /// @throws moldau.cli.terminal.Failure unless the text is one query that only reads
+    /// @throws moldau.base.failure.Failure unless the text is one query that only reads
     static SyntaxTree parse(LockedDatabase database, String sql) throws SQLException {
         var all = new SyntaxTree((Map<?, ?>) PlainJson.read(
                 database.value("select json_serialize_sql(" + LockedDatabase.literal(sql) + ")")));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import moldau.base.Printable;
-import moldau.registry.format.LogicalType;
+import moldau.records.format.LogicalType;
 import org.duckdb.DuckDBFunctions;
 
 /// Collects the places where a query takes a [SpelledTime] as it is spelled, and the values that turn out to be no

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import moldau.registry.format.LogicalType;
-import moldau.registry.format.LogicalType.Kind;
-import moldau.registry.format.TimeText;
+import moldau.records.format.LogicalType;
+import moldau.records.format.LogicalType.Kind;
+import moldau.records.format.TimeText;
 
 /// Decides for each operation of a query how it takes a [SpelledTime]. There are three outcomes, and none is silently
 /// wrong:

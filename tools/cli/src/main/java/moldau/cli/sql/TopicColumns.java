@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.registry.format.DataType;
-import moldau.registry.record.CsvColumns;
+import moldau.records.csv.CsvColumns;
+import moldau.records.format.DataType;
 import tools.jackson.core.JsonParser;
 
 /// The known fields of a topic's values, initially taken from its schema or a sample. Readers widen the types whenever

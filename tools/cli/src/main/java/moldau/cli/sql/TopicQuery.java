@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.base.Spelling;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
-import moldau.registry.format.TypeNames;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
+import moldau.records.format.TypeNames;
 
 /// Runs one query over the topics that it names, and repeats it until no record has required a wider column type. The
 /// result is stored in a table, so that a failing query prints nothing.

@@ -15,8 +15,8 @@ import moldau.client.engine.admin.ListedOffset;
 import moldau.client.engine.consumer.PlainConsumer;
 import moldau.client.engine.consumer.WholeBatches;
 import moldau.client.engine.stored.TimeLookup;
-import moldau.registry.record.LatestSchemas;
-import moldau.registry.record.RecordDecoder;
+import moldau.records.value.LatestSchemas;
+import moldau.records.value.RecordDecoder;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.message.MetadataResponse;
 

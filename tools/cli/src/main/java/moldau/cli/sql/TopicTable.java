@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.cli.sql.TopicSource.Slice;
-import moldau.registry.format.DataType;
-import moldau.registry.json.FieldSelection;
+import moldau.records.format.DataType;
+import moldau.records.json.FieldSelection;
 import org.duckdb.DuckDBFunctions;
 
 /// One topic as a view in DuckDB, with the records that were committed when the query began.

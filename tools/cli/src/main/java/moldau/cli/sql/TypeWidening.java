@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import moldau.cli.sql.SqlType.Decimal;
 import moldau.cli.sql.SqlType.ListOf;
 import moldau.cli.sql.SqlType.MapOf;
-import moldau.registry.format.DataType;
-import moldau.registry.format.TypeNames;
+import moldau.records.format.DataType;
+import moldau.records.format.TypeNames;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 

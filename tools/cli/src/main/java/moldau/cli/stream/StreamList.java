@@ -1,11 +1,11 @@
 package moldau.cli.stream;
 
 import java.util.List;
+import moldau.base.failure.Exit;
 import moldau.cli.group.GroupRows;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;

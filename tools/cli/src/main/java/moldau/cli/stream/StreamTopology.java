@@ -3,9 +3,9 @@ package moldau.cli.stream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import moldau.base.failure.Exit;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau stream topology`: draws a topology, or compares two and reports the state that an upgrade would lose.

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Utf8Text;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 
 /// A topology as `Topology.describe()` prints it, of our library or of Kafka Streams.
 record TopologyText(List<Part> parts) {

@@ -2,14 +2,14 @@ package moldau.cli.table;
 
 import java.util.List;
 import java.util.stream.Stream;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ReadAsOptions;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau table VERB`. This class names nothing of Iceberg or DuckDB, so that its help works where they are not

@@ -8,7 +8,7 @@ import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.base.objectstore.StoreFault;
 import moldau.cli.terminal.Terminal;
-import moldau.registry.rule.RegistryError;
+import moldau.records.subject.RegistryError;
 import moldau.tables.TableReport;
 import moldau.tables.TableTarget;
 import moldau.tables.TableWriter;

@@ -2,10 +2,10 @@ package moldau.cli.table;
 
 import java.util.List;
 import moldau.base.Printable;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.tables.TableCluster;
 import moldau.tables.TableInspection;

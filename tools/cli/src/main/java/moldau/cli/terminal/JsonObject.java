@@ -2,7 +2,7 @@ package moldau.cli.terminal;
 
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import tools.jackson.core.io.SerializedString;
 
 /// The fields of an object of JSON, in their order. It prints as one line, as `-o json` wants it.

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 
 /// Lines of an input, as bytes: what they mean is the reader's. Ends are `\n` or `\r\n`, or what the reader says.
 /// A text that has no `\n` at all has `\r` as its line ends.

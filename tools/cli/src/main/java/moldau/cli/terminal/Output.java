@@ -5,6 +5,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 
 /// Standard output that ends the process when a write fails. [java.io.PrintStream] swallows errors, so a command would
 /// keep running after its pipe is closed (`| head`), or report success on a full disk.

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import moldau.base.World;
+import moldau.base.failure.Failure;
 
 /// Where a command reads and writes, and what stands there: a person or another program.
 ///

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.base.Utf8Text;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.topic.InputFiles.LineBreaks;
 
 /// Recognizes an input that is no text. Cut at its line breaks, it would become records that nobody can read.

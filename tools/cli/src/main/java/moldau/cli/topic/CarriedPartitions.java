@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import moldau.client.Event;
-import moldau.registry.key.KeyPartitioner;
-import moldau.registry.key.KeyPlacement;
+import moldau.records.key.KeyPartitioner;
+import moldau.records.key.KeyPlacement;
 import moldau.replay.DeadLetter;
 
 /// Checks the partition numbers of records exported from another topic. Reusing them can put a key into another

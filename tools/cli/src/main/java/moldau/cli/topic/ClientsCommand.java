@@ -2,13 +2,13 @@ package moldau.cli.topic;
 
 import java.util.List;
 import moldau.base.Amounts;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.status.ClientCensus;
 import moldau.status.ClientUsage;
 

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
@@ -23,8 +23,8 @@ import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.consumer.PlainConsumer;
-import moldau.registry.record.SearchBounds;
-import moldau.registry.rule.RegistryError;
+import moldau.records.condition.SearchBounds;
+import moldau.records.subject.RegistryError;
 import moldau.wire.Errors;
 
 /// `moldau consume TOPIC...`: prints events, from an offset on or as a member of a group.

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
-import moldau.registry.record.CsvCells;
-import moldau.registry.record.CsvColumns;
-import moldau.registry.record.RecordFields;
+import moldau.records.csv.CsvCells;
+import moldau.records.csv.CsvColumns;
+import moldau.records.value.RecordFields;
 
 /// `moldau consume -o csv`. The header comes first, but depends on the records, so the first records are held back
 /// until there are enough of them or no more are coming.

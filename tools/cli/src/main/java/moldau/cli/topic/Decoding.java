@@ -9,16 +9,16 @@ import moldau.cli.session.ReadAsOptions;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
-import moldau.registry.json.FieldSelection;
-import moldau.registry.json.MemoryMeter;
-import moldau.registry.record.Decoded;
-import moldau.registry.record.LatestSchemas;
-import moldau.registry.record.LazyRecord;
-import moldau.registry.record.ReadAs;
-import moldau.registry.record.RecordDecoder;
-import moldau.registry.record.RecordFields;
-import moldau.registry.record.SearchBounds;
-import moldau.registry.record.Where;
+import moldau.records.condition.SearchBounds;
+import moldau.records.condition.Where;
+import moldau.records.json.FieldSelection;
+import moldau.records.json.MemoryMeter;
+import moldau.records.value.Decoded;
+import moldau.records.value.LatestSchemas;
+import moldau.records.value.LazyRecord;
+import moldau.records.value.ReadAs;
+import moldau.records.value.RecordDecoder;
+import moldau.records.value.RecordFields;
 import moldau.registry.rest.RegistryClient;
 
 /// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. The filter always sees decoded records, but

@@ -6,18 +6,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.base.Printable;
-import moldau.cli.csv.CsvTimes;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
+import moldau.cli.json.CsvArguments;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.RegistryOption;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
-import moldau.registry.record.InputValues;
-import moldau.registry.record.PackedJson;
-import moldau.registry.record.RecordEncoder;
+import moldau.records.value.InputValues;
+import moldau.records.value.PackedJson;
+import moldau.records.value.RecordEncoder;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 
@@ -56,7 +56,7 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
         }
         var registry = RegistryOption.open(terminal, given, cluster);
         Consumer<String> notices = notice -> terminal.err().println("% " + notice);
-        var times = new InputValues(CsvTimes.unit(given), CsvTimes.zone(given), notices);
+        var times = new InputValues(CsvArguments.unit(given), CsvArguments.zone(given), notices);
         return new Encodings(key == null ? null : RecordEncoder.of(registry, key, null, times),
                 value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null), times),
                 new KeySchemaChoice(cluster::admin, registry, topic, notices).encoder(given.has("--encode"), times));

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import moldau.cli.options.Grammar;
 import moldau.client.Received;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 import moldau.wire.batch.Header;
 
 /// How a record is printed: text with percent fields.

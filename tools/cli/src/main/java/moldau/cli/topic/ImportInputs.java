@@ -9,19 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
-import moldau.cli.csv.CsvFile;
-import moldau.cli.csv.CsvOptions;
+import moldau.base.failure.Failure;
 import moldau.cli.json.JsonFile;
 import moldau.cli.json.JsonOptions;
 import moldau.cli.json.JsonRecords;
 import moldau.cli.json.JsonStart;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Lines;
 import moldau.cli.topic.RecordImport.Input;
 import moldau.cli.topic.RecordImport.Row;
 import moldau.client.Event;
-import moldau.registry.format.FieldType;
+import moldau.records.csv.CsvFile;
+import moldau.records.csv.CsvOptions;
+import moldau.records.format.FieldType;
 
 /// Decides whether the inputs of `moldau produce` are an import, which is checked as a whole, and reads each as CSV,
 /// as JSON or as lines. The name null stands for standard input.

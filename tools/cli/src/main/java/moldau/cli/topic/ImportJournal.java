@@ -12,12 +12,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.os.DurableFile;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
 
 /// The file that says how far an unfinished import has come. It exists from before the first record is sent until the
 /// last is acknowledged. It is named after the topic's id and the first two records. One of those is enough to

@@ -3,9 +3,9 @@ package moldau.cli.topic;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.client.engine.admin.ClusterAdmin;
-import moldau.registry.key.KeyForm;
-import moldau.registry.record.InputValues;
-import moldau.registry.record.RecordEncoder;
+import moldau.records.key.KeyForm;
+import moldau.records.value.InputValues;
+import moldau.records.value.RecordEncoder;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.batch.SchemaMark;
 

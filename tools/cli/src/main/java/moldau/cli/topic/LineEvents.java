@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.function.BiConsumer;
 import moldau.base.Utf8Text;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.json.JsonStart;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
-import moldau.registry.format.EpochUnit;
-import moldau.registry.json.NotFinite;
+import moldau.records.format.EpochUnit;
+import moldau.records.json.NotFinite;
 
 /// Makes the records of an input's lines.
 ///

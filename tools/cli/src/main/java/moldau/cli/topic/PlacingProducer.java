@@ -13,9 +13,9 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Sent;
-import moldau.registry.key.KeyPartitioner;
-import moldau.registry.key.KeyPlacement;
-import moldau.registry.key.PlacedRecords;
+import moldau.records.key.KeyPartitioner;
+import moldau.records.key.KeyPlacement;
+import moldau.records.key.PlacedRecords;
 
 /// Sends the records of `moldau produce` to the partitions that [KeyPlacement] gives them. For one thread.
 final class PlacingProducer {

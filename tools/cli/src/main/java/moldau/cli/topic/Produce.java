@@ -13,19 +13,20 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
-import moldau.cli.csv.CsvOptions;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
+import moldau.cli.json.CsvArguments;
 import moldau.cli.json.JsonOptions;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
 import moldau.client.Producer;
+import moldau.records.csv.CsvOptions;
 
 /// `moldau produce TOPIC [file...]`: each line becomes an event.
 public final class Produce {
@@ -49,7 +50,7 @@ public final class Produce {
                 .flag("--json", "read whole records as JSON, in the format of consume -o json or kcat -J")
                 .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "the compression codec")
                 .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)"));
-        Arguments given = Session.read(terminal, JsonOptions.addTo(CsvOptions.addTo(Encodings.addTo(grammar))), words);
+        Arguments given = Session.read(terminal, JsonOptions.addTo(CsvArguments.addTo(Encodings.addTo(grammar))), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("a topic is required");
         String topic = given.words().getFirst();
@@ -64,7 +65,7 @@ public final class Produce {
 
     private static long produce(Terminal terminal, Arguments given, ClusterClients cluster, String topic) {
         var options = new RecordOptions(given, topic);
-        CsvOptions csv = CsvOptions.of(given);
+        CsvOptions csv = CsvArguments.csv(given);
         JsonOptions json = JsonOptions.of(given);
         Parting parting = Parting.of(given);
         List<String> files = given.words().subList(1, given.words().size());

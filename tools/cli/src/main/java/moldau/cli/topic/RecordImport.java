@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
 import moldau.client.Sent;

@@ -3,9 +3,9 @@ package moldau.cli.topic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.client.Event;
 import moldau.wire.batch.Header;
 

@@ -3,12 +3,12 @@ package moldau.cli.topic;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.cli.csv.CsvOptions;
+import moldau.cli.json.CsvArguments;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
-import moldau.registry.record.SearchBounds;
+import moldau.records.condition.SearchBounds;
 import moldau.wire.batch.Header;
 
 /// Prints the records that `moldau consume` reads: their values, by a format, as JSON or as CSV.
@@ -31,7 +31,7 @@ final class RecordPrinter {
         format = given.has("--format") ? Format.parse(given.get("--format", ""), given.grammar()) : null;
         isJson = given.all("--output").contains("json");
         csv = given.all("--output").contains("csv")
-                ? new CsvExport(terminal, CsvOptions.names(given, "--columns"), given.has("--plain")) : null;
+                ? new CsvExport(terminal, CsvArguments.names(given, "--columns"), given.has("--plain")) : null;
         isInGroup = given.has("--group");
         isInShareGroup = given.has("--share");
     }

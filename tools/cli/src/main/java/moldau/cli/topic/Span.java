@@ -9,10 +9,10 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Durations;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
 import moldau.client.Refused;
@@ -20,7 +20,7 @@ import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.stored.TimeLookup;
-import moldau.registry.format.EpochUnit;
+import moldau.records.format.EpochUnit;
 import moldau.wire.Errors;
 
 /// Which offsets to read, as `-o` says it:

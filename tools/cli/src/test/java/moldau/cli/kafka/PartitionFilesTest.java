@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.Failure;
 import moldau.cli.kafka.reassign.ReassignmentFile;
-import moldau.cli.terminal.Failure;
 import moldau.client.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -22,10 +22,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import moldau.base.failure.Failure;
 import moldau.base.os.TokenFile;
 import moldau.base.tls.Authority;
 import moldau.cli.pod.Founding.Metadata;
-import moldau.cli.terminal.Failure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import moldau.base.failure.Failure;
 import moldau.base.tls.Authority;
-import moldau.cli.terminal.Failure;
 import moldau.wire.sasl.Jaas;
 import org.junit.jupiter.api.Test;
 

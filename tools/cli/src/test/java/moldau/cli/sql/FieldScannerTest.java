@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 import moldau.cli.sql.TopicColumns.Column;
-import moldau.registry.format.DataType;
+import moldau.records.format.DataType;
 import org.junit.jupiter.api.Test;
 
 /// Whatever the scanner accepts, Jackson reads in the same way. `-Dscanner.rounds=N` tries more records.

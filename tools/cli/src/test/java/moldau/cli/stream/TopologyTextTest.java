@@ -10,7 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.kstream.KStream;
 import moldau.streams.kstream.Materialized;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.stream.Stream;
 import moldau.client.Event;
-import moldau.registry.record.RecordEncoder;
+import moldau.records.value.RecordEncoder;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 import org.junit.jupiter.api.Test;

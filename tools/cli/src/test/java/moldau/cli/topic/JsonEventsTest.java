@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package moldau.cli.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import moldau.base.failure.Failure;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Failure;
 import org.junit.jupiter.api.Test;
 
 class SpanTest {

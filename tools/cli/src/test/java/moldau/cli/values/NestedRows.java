@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.PlainJson;
 
 /// A random nested record, with its schema in each format, its type in SQL, and random rows of it as JSON.
 final class NestedRows {

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
 
 /// A random Protobuf schema. Google's library writes its values, and says what bytes and JSON mean.
 final class ProtobufSamples implements Sample.Source {

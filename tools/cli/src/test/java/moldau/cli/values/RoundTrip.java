@@ -16,8 +16,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import moldau.cli.Said;
-import moldau.registry.json.JsonFields;
-import moldau.registry.json.PlainJson;
+import moldau.records.json.JsonFields;
+import moldau.records.json.PlainJson;
 import moldau.wire.batch.SchemaMark;
 
 /// The values of one schema. Each way in writes them to the same topic, and each way out then reads all of it, so

@@ -6,10 +6,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import moldau.registry.format.TimeText;
-import moldau.registry.json.PlainJson;
-import moldau.registry.record.CsvLine;
-import moldau.registry.record.ExportedCell;
+import moldau.records.csv.CsvLine;
+import moldau.records.csv.ExportedCell;
+import moldau.records.format.TimeText;
+import moldau.records.json.PlainJson;
 
 /// Whether what a way out shows is the plain value of a [Sample].
 final class Sameness {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import moldau.registry.json.JsonFields;
+import moldau.records.json.JsonFields;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -10,12 +10,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.Malformed;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
 /// `kafka-dump-log.sh`: what is in the files of a log, also of a node that runs, and what in them does

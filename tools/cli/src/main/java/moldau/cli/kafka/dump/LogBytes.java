@@ -1,8 +1,8 @@
 package moldau.cli.kafka.dump;
 
 import java.nio.ByteBuffer;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 

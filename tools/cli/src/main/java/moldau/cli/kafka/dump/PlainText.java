@@ -3,9 +3,9 @@ package moldau.cli.kafka.dump;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.base.fault.Malformed;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.wire.batch.Records;
 
 /// Records of applications, read as the decoder classes of Kafka's tools do. Other classes cannot be

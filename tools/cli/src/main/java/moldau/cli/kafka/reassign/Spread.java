@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.base.Random;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.client.TopicPartition;
 
 /// Spreads partitions over brokers: each topic begins somewhere, the leader goes round, and the other

@@ -2,9 +2,9 @@ package moldau.cli.kafka.tool;
 
 import java.io.PrintStream;
 import java.util.List;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Failure;
 
 /// Command lines of those of Kafka's tools that read them with argparse4j.
 public final class Argparse {

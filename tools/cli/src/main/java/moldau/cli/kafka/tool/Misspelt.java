@@ -3,7 +3,7 @@ package moldau.cli.kafka.tool;
 import java.util.List;
 import java.util.Locale;
 import moldau.base.Spelling;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Failure;
 
 /// Detects misspelled field names in the JSON files of Kafka's tools. Unknown fields are ignored, as in Kafka, unless
 /// they closely resemble a known field.

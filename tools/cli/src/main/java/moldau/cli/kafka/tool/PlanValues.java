@@ -3,8 +3,8 @@ package moldau.cli.kafka.tool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 

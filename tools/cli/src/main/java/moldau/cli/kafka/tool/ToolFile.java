@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import moldau.base.Utf8Text;
-import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 
 /// Reads the text file that an option of one of Kafka's tools names, and fails in Kafka's words.
 public final class ToolFile {

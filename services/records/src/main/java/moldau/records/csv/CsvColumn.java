@@ -1,0 +1,194 @@
+package moldau.records.csv;
+
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.records.format.FieldType;
+import moldau.records.format.FieldType.Kind;
+import moldau.records.json.PlainJson;
+import moldau.records.value.NumberText;
+
+/// One column. It first sees all its cells, then settles on one type for them, and then converts them. So `10115` is a
+/// text in a column that also has `01067`, wherever in the file that is.
+final class CsvColumn {
+    /// What spreadsheets and databases write for a missing number.
+    private static final Set<String> MISSING = Set.of("null", "NULL", "\\N", "NA", "N/A", "n/a", "#N/A", "NaN", "-");
+    /// A sign or leading zeros, which are harmless where a schema asks for a number.
+    private static final Pattern PADDING = Pattern.compile("^\\+?0*(?=\\d)|(?<=^-)0+(?=\\d)");
+    /// How accountants write negative numbers: `(7.5)` and `7.5-`.
+    private static final Pattern BOOKED_NEGATIVE = Pattern.compile("\\((\\d[^()]*)\\)|(\\d.*)-");
+    private static final Pattern FULL_WIDTH = Pattern.compile("[０-９．，－]");
+    /// An IP address such as `192.168.100.101` is also a number with points between its thousands.
+    private static final Pattern ADDRESS = Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)(?:\\.|$)){4}");
+    /// A grade such as `1-` is also a negative number, as accountants write it.
+    private static final Pattern GRADE = Pattern.compile("[1-6]-?");
+    private static final Pattern BARE_EXPONENT = Pattern.compile("-?\\de\\d{2,3}");
+
+    private record Cell(long line, String text) {}
+
+    final String name;
+    private final FieldType declared;
+    private long numbers;
+    private long booleans;
+    private long texts;
+    /// Whether some number has neither parentheses nor a trailing minus. If none has, cells such as `(7)` are taken for
+    /// footnotes or area codes, and not for negative numbers.
+    private boolean hasOrdinaryNumber;
+    private boolean hasOnlyAddresses = true;
+    private boolean hasOnlyGrades = true;
+    private boolean hasTrailingMinus;
+    /// Whether a cell such as `inf` or `1e20` has occurred, which is a number only among other numbers.
+    private boolean hasNumberOrWord;
+    /// The first text cell, and the first cells that are numbers in only one notation. Each is null until it is seen.
+    private Cell firstText;
+    private Cell onlyWithPoint;
+    private Cell onlyWithComma;
+    /// The first cell whose value depends on the decimal separator, such as `1,234`.
+    private Cell ambiguous;
+    private Kind kind;
+    private Notation notation = Notation.POINT;
+
+    /// @param declared the type that a schema or the user declares; [Kind#ANY] to infer it from the cells
+    CsvColumn(String name, FieldType declared) {
+        this.name = name;
+        this.declared = declared;
+    }
+
+    Kind declaredKind() {
+        return declared.kind();
+    }
+
+    void see(long line, String text) {
+        if (declared.kind() != Kind.ANY && declared.kind() != Kind.NUMBER) return;
+        String cell = plain(text);
+        if (cell.isEmpty() || MISSING.contains(cell)) return;
+        if (NumberText.notFinite(cell) != null || isBareExponent(cell)) {
+            hasNumberOrWord = true;
+            return;
+        }
+        boolean withPoint = Notation.POINT.accepts(cell);
+        boolean withComma = Notation.COMMA.accepts(cell);
+        hasOrdinaryNumber |= (withPoint || withComma) && !text.startsWith("(") && !text.endsWith("-");
+        hasOnlyAddresses = hasOnlyAddresses && ADDRESS.matcher(cell).matches();
+        hasOnlyGrades = hasOnlyGrades && GRADE.matcher(text).matches();
+        hasTrailingMinus |= text.endsWith("-");
+        if (withPoint || withComma) numbers++;
+        else if (isBoolean(cell)) booleans++;
+        else if (texts++ == 0) firstText = new Cell(line, text);
+        if (withPoint && !withComma && onlyWithPoint == null) onlyWithPoint = new Cell(line, cell);
+        if (withComma && !withPoint && onlyWithComma == null) onlyWithComma = new Cell(line, cell);
+        boolean hasSeparator = cell.indexOf('.') >= 0 || cell.indexOf(',') >= 0;
+        if (withPoint && withComma && hasSeparator && ambiguous == null) ambiguous = new Cell(line, cell);
+    }
+
+    /// Normalizes a cell for number parsing: full-width digits, accounting negatives and, in declared numbers, padding.
+    private String plain(String text) {
+        String cell = text.strip();
+        if (FULL_WIDTH.matcher(cell).lookingAt()) cell = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        Matcher negative = BOOKED_NEGATIVE.matcher(cell);
+        if (negative.matches()) cell = "-" + negative.group(negative.group(1) == null ? 2 : 1);
+        return declared.kind() == Kind.NUMBER ? PADDING.matcher(cell).replaceFirst("") : cell;
+    }
+
+    /// Such a cell is a number as polars writes it, or an id.
+    private static boolean isBareExponent(String cell) {
+        return BARE_EXPONENT.matcher(cell).matches();
+    }
+
+    private static boolean isBoolean(String cell) {
+        return cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false");
+    }
+
+    private boolean isNumeric() {
+        boolean onlyLooksNumeric = hasOnlyAddresses || hasOnlyGrades && hasTrailingMinus;
+        return declared.kind() == Kind.NUMBER || hasOrdinaryNumber && booleans + texts == 0 && !onlyLooksNumeric;
+    }
+
+    /// The type that [#settle] has chosen, in words.
+    String type() {
+        return switch (kind) {
+            case NUMBER -> notation == Notation.COMMA ? "numbers with a decimal comma" : "numbers";
+            case BOOLEAN -> "booleans";
+            case STRUCTURE -> "JSON";
+            default -> "text";
+        };
+    }
+
+    /// Whether this line has the only text cell of an otherwise numeric column, which suggests a unit such as `kg`.
+    boolean hasUnitIn(long line) {
+        return texts == 1 && numbers > 1 && firstText.line == line && !firstText.text.matches(".*\\d\\d.*");
+    }
+
+    /// The notation that the numbers of this column prove; null if they prove none.
+    Notation provenNotation() {
+        if (!isNumeric() || (onlyWithPoint == null) == (onlyWithComma == null)) return null;
+        return onlyWithPoint != null ? Notation.POINT : Notation.COMMA;
+    }
+
+    /// Chooses the column's type and decimal notation. Only its own cells count, because the columns of one file can
+    /// have different sources.
+    ///
+    /// @param given the notation from `--decimal`, or null
+    /// @param isPointDecimal whether `1.234` may be read as a fraction without other evidence
+    /// @param notice receives a warning if a mostly numeric column is read as text
+    void settle(Notation given, boolean isPointDecimal, Consumer<String> notice) {
+        kind = declared.kind() != Kind.ANY ? declared.kind() : isNumeric() ? Kind.NUMBER
+                : booleans > 0 && numbers + texts == 0 && !hasNumberOrWord ? Kind.BOOLEAN : Kind.TEXT;
+        if (kind == Kind.TEXT && texts > 0 && numbers >= texts && !firstText.text.matches("\\+?\\d+")) {
+            notice.accept("column " + CsvProblems.quoted(name) + " is read as text, because line " + firstText.line
+                    + " has " + CsvProblems.quoted(firstText.text));
+        }
+        if (kind != Kind.NUMBER) return;
+        if (given == null && onlyWithPoint != null && onlyWithComma != null) {
+            throw CsvProblems.at(onlyWithComma.line, "column " + CsvProblems.quoted(name) + " has "
+                            + CsvProblems.quoted(onlyWithComma.text) + " with a decimal comma, but line "
+                            + onlyWithPoint.line + " has " + CsvProblems.quoted(onlyWithPoint.text))
+                    .hint("to keep them as text", "--text-columns " + CsvProblems.quoted(name));
+        }
+        Notation known = given != null ? given : provenNotation();
+        if (known != null) notation = known;
+        if (known != null || ambiguous == null || isPointDecimal && ambiguous.text.contains(".")) return;
+        throw CsvProblems.at(ambiguous.line, CsvProblems.quoted(ambiguous.text) + " in column "
+                        + CsvProblems.quoted(name) + " may have a decimal separator or a thousands separator")
+                .hint("say which one is decimal", "--decimal point or --decimal comma");
+    }
+
+    /// pandas writes the integers of a column with empty cells as `1.0`.
+    Object asDeclared(Object value) {
+        if (!declared.isWhole() || !(value instanceof BigDecimal number) || number.scale() == 0) return value;
+        return number.stripTrailingZeros().scale() <= 0 ? number.setScale(0) : number;
+    }
+
+    /// Whether an empty cell has to become a null, because the schema wants the field in each value.
+    boolean needsNull() {
+        return declared.isRequired() && declared.isNullable();
+    }
+
+    /// The cell as [PlainJson] represents values; null if it is empty.
+    Object value(long line, String text) {
+        if (kind == Kind.TEXT) {
+            return text.isEmpty() && (!declared.isRequired() || declared.isNullable()) ? null : text;
+        }
+        String cell = kind == Kind.NUMBER ? plain(text) : text.strip();
+        if (cell.isEmpty() || MISSING.contains(cell)) return null;
+        if (kind == Kind.NUMBER && notation.accepts(cell)) return asDeclared(notation.parse(cell));
+        // Very long digit strings normally count as ids, but a schema may declare an unsigned number or a decimal.
+        if (kind == Kind.NUMBER && notation.acceptsAnyLength(cell)) return asDeclared(notation.parse(cell));
+        if (kind == Kind.NUMBER && NumberText.notFinite(cell) instanceof Double it) return it.isNaN() ? null : it;
+        if (kind == Kind.BOOLEAN && (isBoolean(cell) || cell.matches("[01]"))) {
+            return cell.equals("1") || cell.equalsIgnoreCase("true");
+        }
+        String where = CsvProblems.quoted(cell) + " in column " + CsvProblems.quoted(name);
+        if (kind != Kind.STRUCTURE) {
+            throw CsvProblems.at(line, where + " is not " + (kind == Kind.NUMBER ? "a number" : "true or false"));
+        }
+        try {
+            return PlainJson.readRecord(cell);
+        } catch (IllegalArgumentException e) {
+            throw CsvProblems.at(line, where + " is not a JSON object or list, which the schema requires");
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package moldau.records.csv;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import moldau.records.format.DataType;
+import moldau.records.value.ExportedBytes;
+import moldau.records.value.FieldPath;
+import moldau.records.value.NumberText;
+import moldau.records.value.RecordFields;
+
+/// The columns in which records are exported: the records' own parts, and then the outermost fields of their values.
+/// Four more are added when a record needs them to be imported as it is: `_value` for a value that its fields do not
+/// give back, `_nulls` for the names of the fields that are null and not missing, `_headers`, and in a plain export
+/// `_nonfinite` for the names of the fields that are NaN or infinite.
+public final class CsvColumns {
+    public static final String TIMESTAMP = "_timestamp";
+    public static final String PARTITION = "_partition";
+    public static final String OFFSET = "_offset";
+    public static final String KEY = "_key";
+    public static final String VALUE = "_value";
+    public static final String NULLS = "_nulls";
+    public static final String NONFINITE = "_nonfinite";
+    public static final String HEADERS = "_headers";
+    private static final Set<String> RESERVED =
+            Set.of(TIMESTAMP, PARTITION, OFFSET, KEY, VALUE, NULLS, NONFINITE, HEADERS);
+    private static final List<String> RECORD_PARTS = List.of(TIMESTAMP, PARTITION, OFFSET, KEY);
+    private static final int COLUMNS_MAX = 1_000;
+
+    private final Map<String, FieldPath> columns = new LinkedHashMap<>();
+    /// Those of `_value`, `_nulls`, `_nonfinite` and `_headers` that are needed, which come last.
+    private final Set<String> additions = new TreeSet<>(Comparator.reverseOrder());
+    private final boolean isChosen;
+    private final boolean isPlain;
+    private long nameChars;
+
+    /// Starts with the timestamp, partition, offset and key. [#widen] adds the other columns.
+    public CsvColumns(boolean isPlain) {
+        this.isPlain = isPlain;
+        for (String each : RECORD_PARTS) columns.put(each, FieldPath.of(each));
+        isChosen = false;
+    }
+
+    /// Has exactly these columns.
+    public CsvColumns(List<String> names) {
+        for (String each : names) columns.put(each, FieldPath.of(each));
+        isChosen = true;
+        isPlain = false;
+    }
+
+    /// Whether a column of an export is no field of the value.
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name);
+    }
+
+    /// Adds the columns that this record needs. All calls come before [#names].
+    public void widen(RecordFields record) {
+        if (isChosen) return;
+        for (String each : record.names()) {
+            if (!canBeColumn(each) || columns.size() >= COLUMNS_MAX) continue;
+            if (columns.putIfAbsent(each, FieldPath.ofValue(each)) == null) nameChars += each.length();
+        }
+        additions.addAll(additions(record).keySet());
+    }
+
+    /// Adds `_value` for records that [#widen] will not see, which may be tombstones or have other fields.
+    public void expectOthers() {
+        if (!isChosen) additions.add(VALUE);
+    }
+
+    private static boolean canBeColumn(String name) {
+        return !RESERVED.contains(name) && !name.isEmpty() && name.equals(name.strip()) && name.indexOf('\r') < 0
+                && ExportedCell.keeps(name);
+    }
+
+    /// The length of all names that [#widen] has added.
+    public long nameChars() {
+        return nameChars;
+    }
+
+    /// The cells that the record needs beside its fields, by their columns.
+    private Map<String, Object> additions(RecordFields record) {
+        var cells = new HashMap<String, Object>();
+        if (isInFields(record)) {
+            List<String> nulls = record.names().stream().filter(each -> record.object().get(each) == null).toList();
+            if (!nulls.isEmpty()) cells.put(NULLS, nulls);
+            List<String> nonfinite = record.names().stream().filter(it -> field(record, it) instanceof Double).toList();
+            if (isPlain && !nonfinite.isEmpty()) cells.put(NONFINITE, nonfinite);
+        } else {
+            // An empty cell in this column shows that a row without fields is a tombstone.
+            cells.put(VALUE, ExportedBytes.of(record.evolvedValue()));
+        }
+        List<?> headers = ExportedBytes.ofHeaders(record.record().headers());
+        if (headers != null) cells.put(HEADERS, headers);
+        return cells;
+    }
+
+    private boolean isInFields(RecordFields record) {
+        for (String each : record.names()) {
+            if (RESERVED.contains(each) || !columns.containsKey(each)) return false;
+        }
+        // A row whose cells a program may save as empty would come back as a tombstone.
+        Collection<Object> values = record.object().values();
+        return !record.isMoreThanItsFields() && !values.stream().allMatch(CsvCells::looksMissing)
+                && values.stream().allMatch(each -> isPlain && each instanceof Double || ExportedCell.keeps(each));
+    }
+
+    private static Object field(RecordFields record, String name) {
+        Object field = record.object().get(name);
+        return record.withSchema(false) == null ? field : asDeclared(field, FieldPath.ofValue(name), record);
+    }
+
+    /// JSON has quotes around Protobuf's 64-bit numbers, and around NaN and the infinities.
+    private static Object asDeclared(Object field, FieldPath path, RecordFields record) {
+        if (!(field instanceof String text)) return field;
+        if (!path.typeIn(record).latest().branches().stream().allMatch(DataType::isNumber)) return text;
+        Number number = NumberText.finite(text) instanceof BigDecimal finite ? finite : NumberText.notFinite(text);
+        return number == null ? text : number;
+    }
+
+    /// Whether the columns can represent this record without loss. Always true if the user has chosen them.
+    public boolean holds(RecordFields record) {
+        return isChosen || additions.containsAll(cells(record).keySet());
+    }
+
+    /// As [#additions], but `_value` stands in for a column `_nulls` that the header lacks.
+    private Map<String, Object> cells(RecordFields record) {
+        Map<String, Object> cells = additions(record);
+        if (!additions.contains(NULLS) && cells.remove(NULLS) != null) {
+            cells.put(VALUE, ExportedBytes.of(record.evolvedValue()));
+        }
+        // Among the numbers of its column, such a cell is a number without being named.
+        if (!additions.contains(NONFINITE)) cells.remove(NONFINITE);
+        return cells;
+    }
+
+    public List<String> names() {
+        var names = new ArrayList<>(columns.keySet());
+        names.addAll(additions);
+        return names;
+    }
+
+    /// Returns the record's line, without a line break.
+    public String row(RecordFields record, CsvCells writer) {
+        var row = new ArrayList<>(columns.size());
+        columns.forEach((name, path) -> row.add(cell(record, name, path)));
+        Map<String, Object> cells = additions.isEmpty() ? Map.of() : cells(record);
+        for (String each : additions) row.add(cells.get(each));
+        return writer.row(names(), row, name -> columns.get(name).typeIn(record) != DataType.Simple.ANY);
+    }
+
+    private Object cell(RecordFields record, String name, FieldPath path) {
+        if (name.equals(HEADERS)) return ExportedBytes.ofHeaders(record.record().headers());
+        if (path.inner() == null) return path.exportedIn(record);
+        return isChosen ? asDeclared(path.exportedIn(record), path, record) : field(record, name);
+    }
+}

@@ -1,0 +1,390 @@
+package moldau.records.csv;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.base.Printable;
+import moldau.base.Utf8Text;
+import moldau.client.Event;
+import moldau.records.format.FieldType;
+import moldau.records.format.FieldType.Kind;
+import moldau.records.json.PlainJson;
+import moldau.records.value.ExportedBytes;
+import moldau.records.value.NumberText;
+import moldau.wire.batch.Header;
+
+/// A CSV file whose rows become records. Opening it reads all of it, so that the types of its columns and most of its
+/// errors are known before a record is sent. Only one row at a time is in memory.
+///
+/// A file that Moldau has exported is recognized by its column `_offset`. Its keys, timestamps and headers are
+/// restored, and each of its cells shows its own type.
+public final class CsvFile {
+    private static final Pattern PARTITION = Pattern.compile("\\d{1,9}");
+    private static final FieldType UNDECLARED = new FieldType(Kind.ANY, false);
+    private static final FieldType TEXT = new FieldType(Kind.TEXT, false);
+    private static final List<String> NOT_FIELDS =
+            List.of(CsvColumns.TIMESTAMP, CsvColumns.PARTITION, CsvColumns.OFFSET, CsvColumns.KEY, CsvColumns.VALUE);
+
+    /// A row as a record.
+    ///
+    /// @param key null for none
+    /// @param timestampMs [Event#NOW] for none
+    /// @param value JSON, unless the row has a whole value; null for a tombstone
+    /// @param partition that an export names for the row; otherwise [Event#ANY]
+    public record Entry(long line, byte[] key, long timestampMs, byte[] value, List<Header> headers, int partition) {}
+
+    private final Path file;
+    private final CsvEncoding encoding;
+    private final CsvLayout layout;
+    private final List<String> names;
+    private final List<CsvColumn> columns = new ArrayList<>();
+    private final List<ExportedColumn> exported = new ArrayList<>();
+    private final boolean isExport;
+    /// Whether the first column of an export is the index that pandas writes without a name.
+    private final boolean hasIndex;
+    private final boolean keepsReturns;
+    private final boolean hasSchema;
+    private final CsvTimes times;
+    /// The columns that the user wants as text.
+    private final List<Integer> texts;
+    private final int keyIndex;
+    private final int timeIndex;
+    /// How messages name the time column; null if there is none.
+    private final String timePlace;
+    /// The column that holds a record's whole value; -1 if there is none.
+    private final int valueIndex;
+    /// The columns that only an export has; -1 for each that is missing.
+    private final int offsetIndex;
+    private final int nullsIndex;
+    private final int nonfiniteIndex;
+    private final int headersIndex;
+    private final boolean emptyIsTombstone;
+
+    private CsvFile(Path file, CsvEncoding encoding, CsvLayout layout, CsvOptions options,
+            Map<String, FieldType> schema) throws IOException {
+        this.file = file;
+        this.encoding = encoding;
+        this.layout = layout;
+        this.names = layout.names();
+        this.offsetIndex = names.indexOf(CsvColumns.OFFSET);
+        this.isExport = offsetIndex >= 0;
+        this.hasIndex = isExport && layout.header().cells().getFirst().isEmpty();
+        this.keepsReturns = isExport || CsvRows.endsLinesWithFeed(encoding.open(file));
+        this.nonfiniteIndex = isExport ? names.indexOf(CsvColumns.NONFINITE) : -1;
+        this.nullsIndex = isExport ? names.indexOf(CsvColumns.NULLS) : -1;
+        this.headersIndex = isExport ? names.indexOf(CsvColumns.HEADERS) : -1;
+        this.emptyIsTombstone = options.emptyIsTombstone();
+        this.hasSchema = !schema.isEmpty();
+        this.keyIndex = index(options.keyColumn(), CsvColumns.KEY);
+        this.timeIndex = index(options.timeColumn(), CsvColumns.TIMESTAMP);
+        this.timePlace = timeIndex < 0 ? null : "column " + CsvProblems.quoted(names.get(timeIndex));
+        // Other programs, such as InfluxDB, call one of their columns `_value` too. It is then a field like the others.
+        boolean hasFields = IntStream.range(0, names.size())
+                .anyMatch(i -> i != keyIndex && i != timeIndex && !NOT_FIELDS.contains(names.get(i)));
+        this.valueIndex = isExport || !hasFields ? names.indexOf(CsvColumns.VALUE) : -1;
+        this.times = options.times();
+        this.texts = options.textColumns().stream().map(each -> index(each, null)).toList();
+        for (String each : names) {
+            String field = Objects.requireNonNullElse(alike(each, schema.keySet()), each);
+            if (columns.stream().anyMatch(column -> column.name.equals(field))) {
+                throw CsvProblems.of("two columns stand for the field " + CsvProblems.quoted(field));
+            }
+            boolean isText = texts.contains(columns.size()) || !isField(each);
+            columns.add(new CsvColumn(field, isText ? TEXT : schema.getOrDefault(field, UNDECLARED)));
+            exported.add(new ExportedColumn());
+        }
+    }
+
+    private boolean isField(String name) {
+        if (hasIndex && name.equals(names.getFirst())) return false;
+        if (name.equals(CsvColumns.VALUE)) return valueIndex < 0;
+        return isExport ? !CsvColumns.isReserved(name) : !NOT_FIELDS.contains(name);
+    }
+
+    /// @param schema the fields that the values must have; empty without a schema
+    /// @param notice is told what was guessed or skipped
+    /// @return null if the file has no rows
+    public static CsvFile open(Path file, CsvOptions options, Map<String, FieldType> schema, Consumer<String> notice)
+            throws IOException {
+        CsvEncoding encoding = CsvEncoding.of(file, options.charset());
+        CsvLayout layout = CsvLayout.of(file, encoding, options, notice);
+        if (layout == null) return null;
+        var csv = new CsvFile(file, encoding, layout, options, schema);
+        csv.settleTypes(options, notice);
+        return csv;
+    }
+
+    /// The candidate that is this name, or else that differs from it only in letter case, spaces or underscores.
+    private static String alike(String name, Collection<String> candidates) {
+        if (candidates.contains(name) || NOT_FIELDS.contains(name)) return name;
+        return candidates.stream().filter(each -> plain(each).equals(plain(name))).findFirst().orElse(null);
+    }
+
+    private static String plain(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
+    }
+
+    /// The position of the column that the user has named, or else of the column `otherwise`; -1 for neither.
+    private int index(String given, String otherwise) {
+        int index = names.indexOf(given == null ? otherwise : alike(given, names));
+        if (index >= 0 || given == null) return index;
+        throw CsvProblems.of("there is no column " + CsvProblems.quoted(given))
+                .hint("the columns", Printable.escape(String.join(", ", names)));
+    }
+
+    private void settleTypes(CsvOptions options, Consumer<String> notice) throws IOException {
+        var first = new ArrayList<CsvRow>(1);
+        var unclearTimes = new ArrayList<CsvRow>(1);
+        var units = new CsvTimes.UnitReport(times, notice);
+        var overridden = new ArrayList<CsvRow>(1);
+        boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.size() > 1;
+        Set<String> known = Set.copyOf(names);
+        CsvRow last = eachRow(row -> {
+            if (isLayoutGuessed) refuseOtherHeader(row, known);
+            if (first.isEmpty()) first.add(row);
+            if (timeIndex >= 0 && unclearTimes.isEmpty() && times.isUnclear(row.cells().get(timeIndex).strip())) {
+                unclearTimes.add(row);
+                notice.accept(times.unclearNotice(row.line()));
+            }
+            if (timeIndex >= 0) units.see(row.line(), timePlace, row.cells().get(timeIndex).strip());
+            if (overridden.isEmpty() && isExport && whole(row, valueIndex) != null && !isEmpty(row)) {
+                overridden.add(row);
+                notice.accept("line " + row.line() + " has its whole value in " + CsvColumns.VALUE + "; changes to the"
+                        + " fields of such rows are ignored");
+            }
+            see(row);
+        });
+        if (hasIndex) notice.accept("the first column has no name, and is left out as the index of a data frame");
+        for (int i = 0; i < columns.size(); i++) {
+            if (exported.get(i).notice(names.get(i)) instanceof String mixed) notice.accept(mixed);
+        }
+        if (last != null && isLayoutGuessed) {
+            refuseUnits(first.getFirst());
+            refuseTotals(last);
+        }
+        Notation given = options.decimal() == 0 ? null : Notation.of(options.decimal());
+        // Where commas separate the cells, a point is the decimal separator, unless a column casts doubt on that.
+        boolean isPointDecimal = layout.separator() == ','
+                && columns.stream().noneMatch(each -> each.provenNotation() == Notation.COMMA);
+        for (CsvColumn each : columns) each.settle(given, isPointDecimal, notice);
+        if (last != null && isLayoutGuessed) refuseSums(last);
+    }
+
+    private void see(CsvRow row) {
+        for (int i = 0; i < columns.size(); i++) {
+            if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
+            else if (columns.get(i).declaredKind() == Kind.ANY) exported.get(i).see(text(row, i), hasTextMark(row, i));
+        }
+    }
+
+    /// Quotes mark a text in an export, unless a program has saved it with quotes around every cell.
+    private boolean isQuotedAsText(CsvRow row, int index) {
+        return isExport && row.quoted().get(index) && !row.quoted().get(offsetIndex);
+    }
+
+    /// Whether this cell of an export is typed by its own syntax rather than by its column. If a spreadsheet has saved
+    /// the export with another separator, it may have decimal commas, so this holds only for quoted cells, lists and
+    /// objects. If a schema declares the type, it holds only for cells that the column would parse differently.
+    private boolean showsItsType(CsvRow row, int index) {
+        if (!isExport || texts.contains(index)) return false;
+        String cell = text(row, index);
+        if (layout.separator() != ',' && !row.quoted().get(index) && !ExportedCell.isStructure(cell)) return false;
+        return switch (columns.get(index).declaredKind()) {
+            case ANY -> true;
+            case TEXT -> cell.isEmpty() && isQuotedAsText(row, index);
+            case NUMBER -> ExportedCell.isNumber(cell) && !isQuotedAsText(row, index);
+            case BOOLEAN, STRUCTURE -> false;
+        };
+    }
+
+    /// How the file is read: its separator, its encoding, and the types of its columns.
+    public String reading() {
+        var byType = new LinkedHashMap<String, List<String>>();
+        for (int i = 0; i < columns.size(); i++) {
+            if (!isField(names.get(i))) continue;
+            byType.computeIfAbsent(columns.get(i).type(), _ -> new ArrayList<>()).add(columns.get(i).name);
+        }
+        String types = isExport && !hasSchema ? "; types as exported" : byType.entrySet().stream()
+                .map(each -> "; " + each.getKey() + ": " + Printable.escape(String.join(", ", each.getValue())))
+                .collect(Collectors.joining());
+        return "separator " + CsvProblems.quoted(String.valueOf(layout.separator())) + ", "
+                + encoding.charset().name() + types;
+    }
+
+    private void refuseUnits(CsvRow first) {
+        boolean hasNumber = first.cells().stream().anyMatch(each -> each.matches("[-+]?\\d.*"));
+        // A dash also stands for a quantity without a unit.
+        boolean hasOnlyDashes = first.cells().stream().allMatch(each -> each.isBlank() || each.equals("-"));
+        if (hasNumber || !hasOnlyDashes && columns.stream().noneMatch(each -> each.hasUnitIn(first.line()))) return;
+        throw CsvProblems.at(first.line(), "the row has text where the other rows have numbers, so it seems to name"
+                        + " units or to be a second header; remove it")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    private void refuseTotals(CsvRow last) {
+        String label = last.cells().stream().filter(each -> !each.isBlank()).findFirst().orElseThrow();
+        if (!CsvTotals.isLabel(label)) return;
+        throw CsvProblems.at(last.line(), "the last row begins with " + CsvProblems.quoted(label)
+                        + ", so it seems to be a sum of the others; remove it")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    private void refuseSums(CsvRow last) throws IOException {
+        var totals = new CsvTotals(columns, last);
+        if (totals.isSuspect()) eachRow(totals::see);
+        String column = totals.summedColumn();
+        if (column == null) return;
+        throw CsvProblems.at(last.line(), "the last row has the sum of column " + CsvProblems.quoted(column)
+                        + ", so it seems to be a row of totals; remove it")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    /// Rejects a row that looks like a different header. If files with different columns were concatenated, the later
+    /// rows would get the wrong field names.
+    private void refuseOtherHeader(CsvRow row, Set<String> known) {
+        int count = 0;
+        for (String each : row.cells()) if (known.contains(Utf8Text.withoutMark(each))) count++;
+        if (count <= names.size() / 2 || row.cells().stream().distinct().count() < count) return;
+        throw CsvProblems.at(row.line(), "the row seems to be another header, with other columns than the first")
+                .hint("to import files with different columns", "name each of them: --csv FILE FILE")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    /// @return the last row; null if there is none
+    private CsvRow eachRow(Consumer<CsvRow> reader) throws IOException {
+        CsvRow last = null;
+        try (var rows = new CsvRows(encoding.open(file), layout.separator(), true, keepsReturns)) {
+            if (isExport) rows.keepSpacesUnlessIn(offsetIndex);
+            for (CsvRow row; (row = rows.next()) != null; ) {
+                if (row.line() <= layout.header().line() || repeatsHeader(row)) continue;
+                if (row.cells().size() < names.size() || row.width() > names.size()) {
+                    int count = row.width() > names.size() ? row.width() : row.cells().size();
+                    throw CsvProblems.at(row.line(), "the row has " + count + (count == 1 ? " cell" : " cells")
+                                    + ", but there are " + names.size() + " column names")
+                            .hint("cells are separated by", CsvProblems.quoted(String.valueOf(layout.separator())))
+                            .hint("the row begins with", CsvProblems.quoted(row.cells().getFirst()));
+                }
+                reader.accept(row);
+                last = row;
+            }
+        }
+        return last;
+    }
+
+    /// Files that were joined have their header several times, and perhaps a byte-order mark before it.
+    private boolean repeatsHeader(CsvRow row) {
+        List<String> header = layout.header().cells();
+        return header.size() > 1 && row.cells().size() == header.size()
+                && row.cells().subList(1, header.size()).equals(header.subList(1, header.size()))
+                && Utf8Text.withoutMark(row.cells().getFirst()).equals(header.getFirst());
+    }
+
+    /// Reads the rows again, in their order.
+    public void forEach(Consumer<Entry> reader) throws IOException {
+        eachRow(row -> reader.accept(new Entry(
+                row.line(), whole(row, keyIndex), timestampMs(row), value(row), headers(row), partition(row))));
+    }
+
+    private int partition(CsvRow row) {
+        int index = isExport ? names.indexOf(CsvColumns.PARTITION) : -1;
+        return index >= 0 && PARTITION.matcher(row.cells().get(index)).matches()
+                ? Integer.parseInt(row.cells().get(index)) : Event.ANY;
+    }
+
+    private String text(CsvRow row, int index) {
+        return isExport ? CsvLine.original(row.cells().get(index)) : row.cells().get(index);
+    }
+
+    /// Returns a cell as the bytes of a record's key or value. In an export, quotes distinguish empty from null.
+    private byte[] whole(CsvRow row, int index) {
+        if (index < 0) return null;
+        String cell = text(row, index);
+        if (cell.isEmpty() && !isQuotedAsText(row, index)) return null;
+        return isExport && !isField(names.get(index)) ? ExportedBytes.bytes(cell)
+                : cell.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private byte[] value(CsvRow row) {
+        byte[] whole = whole(row, valueIndex);
+        if (whole != null) return whole;
+        var fields = new LinkedHashMap<String, Object>();
+        List<?> nulls = listed(row, nullsIndex);
+        List<?> nonfinite = listed(row, nonfiniteIndex);
+        for (int i = 0; i < columns.size(); i++) {
+            if (!isField(names.get(i))) continue;
+            boolean isNull = nulls.contains(names.get(i)) && row.cells().get(i).isEmpty() && !isQuotedAsText(row, i);
+            Object value = isNull ? null : field(row, i, nonfinite.contains(names.get(i)));
+            // A field that is left out gets the schema's default.
+            boolean isKept = value != null || isNull || !hasSchema && !isExport || columns.get(i).needsNull();
+            if (isKept) fields.put(columns.get(i).name, value);
+        }
+        boolean isEmpty = isEmpty(row);
+        if (isEmpty && (emptyIsTombstone || isExport && valueIndex >= 0)) return null;
+        if (isEmpty && isExport) {
+            // A tombstone would delete its key from a compacted topic.
+            throw CsvProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
+                    .hint("if it is a tombstone", "--tombstone")
+                    .hint("to export whole values", "add the column _value, as in select *, _value");
+        }
+        return PlainJson.writeRecord(fields).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// @param wasNonfinite whether the field was NaN or infinite when it was exported. pandas saves NaN as nothing.
+    private Object field(CsvRow row, int index, boolean wasNonfinite) {
+        String cell = text(row, index);
+        CsvColumn column = columns.get(index);
+        boolean isNumber = wasNonfinite || isExport && column.declaredKind() == Kind.NUMBER;
+        if (wasNonfinite && cell.isEmpty()) return Double.NaN;
+        if (isNumber && NumberText.notFinite(cell) instanceof Double number) return number;
+        return showsItsType(row, index) ? column.asDeclared(exported.get(index).value(cell, hasTextMark(row, index)))
+                : column.value(row.line(), isExport ? ExportedCell.text(cell) : cell);
+    }
+
+    /// Whether the row has no fields. This checks the raw cells, because a schema can turn an empty cell into `""`.
+    private boolean isEmpty(CsvRow row) {
+        boolean namesFields = !listed(row, nullsIndex).isEmpty() || !listed(row, nonfiniteIndex).isEmpty();
+        return !namesFields && IntStream.range(0, names.size())
+                .filter(i -> isField(names.get(i)) && (isExport || i != keyIndex && i != timeIndex))
+                .allMatch(i -> row.cells().get(i).isEmpty() && !isQuotedAsText(row, i));
+    }
+
+    /// The names of the fields that the column `_nulls` or `_nonfinite` lists.
+    private List<?> listed(CsvRow row, int index) {
+        String cell = index < 0 ? "" : text(row, index);
+        if (cell.isEmpty()) return List.of();
+        if (ExportedCell.value(cell, false) instanceof List<?> list) return list;
+        throw CsvProblems.at(row.line(), names.get(index) + " must be a list of names in JSON");
+    }
+
+    private List<Header> headers(CsvRow row) {
+        String cell = headersIndex < 0 ? "" : text(row, headersIndex);
+        try {
+            return cell.isEmpty() ? List.of() : ExportedBytes.headers(cell);
+        } catch (IllegalArgumentException e) {
+            throw CsvProblems.at(row.line(), CsvColumns.HEADERS + ": " + Printable.escape(e.getMessage()));
+        }
+    }
+
+    /// Whether quotes or an apostrophe mark the cell as a string. The string `-5` is exported with a leading
+    /// apostrophe, so that spreadsheets do not run it as a formula, and the number -5 without one.
+    private boolean hasTextMark(CsvRow row, int index) {
+        return isQuotedAsText(row, index) || row.cells().get(index).startsWith("'");
+    }
+
+    private long timestampMs(CsvRow row) {
+        String cell = timeIndex < 0 ? "" : row.cells().get(timeIndex).strip();
+        return cell.isEmpty() ? Event.NOW : times.timestampMs(row.line(), timePlace, cell);
+    }
+}

@@ -1,0 +1,80 @@
+package moldau.records.csv;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import moldau.records.json.PlainJson;
+import moldau.records.value.NumberText;
+
+/// A field in a CSV export, written so that an import gives it its type again. Quotes tell a text from a number or a
+/// boolean. An apostrophe tells a text that holds JSON from an object or a list, because both may need quotes.
+public final class ExportedCell {
+    /// Stands for bytes that are not UTF-8.
+    private static final char REPLACEMENT = '\ufffd';
+
+    private ExportedCell() {}
+
+    /// @param field as [PlainJson] represents values
+    /// @return what [CsvLine] is to write
+    public static Object of(Object field) {
+        if (!(field instanceof String text)) return field;
+        // A zero byte would make the whole file binary data for most programs, and for the import.
+        return holdsStructure(text) ? "'" + text : text.replace('\0', REPLACEMENT);
+    }
+
+    /// Whether this field survives an export and an import unchanged.
+    static boolean keeps(Object field) {
+        return switch (field) {
+            case BigDecimal number -> isNumber(number.toPlainString());
+            // Inside a list or an object, NaN is written as a text.
+            case Double _ -> false;
+            case String text -> text.codePoints().noneMatch(each -> each == 0 || each == REPLACEMENT
+                    || Character.getType(each) == Character.SURROGATE);
+            case List<?> list -> list.stream().allMatch(ExportedCell::keeps);
+            case Map<?, ?> map -> keeps(List.copyOf(map.keySet())) && keeps(new ArrayList<>(map.values()));
+            case null, default -> true;
+        };
+    }
+
+    /// Whether the cell is a number as an export writes it, or a program that has saved one.
+    public static boolean isNumber(String cell) {
+        return NumberText.finite(cell) != null;
+    }
+
+    /// Whether the cell is an object or a list.
+    public static boolean isStructure(String cell) {
+        return structure(cell) != null;
+    }
+
+    /// The text of a cell, without the apostrophe that [#of] has added.
+    public static String text(String cell) {
+        return cell.startsWith("'") && holdsStructure(cell) ? cell.substring(1) : cell;
+    }
+
+    /// The field that a cell stands for; null for none.
+    ///
+    /// @param isMarked whether the cell was in quotes or began with an apostrophe
+    public static Object value(String cell, boolean isMarked) {
+        Object structure = structure(cell);
+        if (structure != null) return structure;
+        if (isMarked) return text(cell);
+        if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) return Boolean.valueOf(cell);
+        if (NumberText.finite(cell) instanceof BigDecimal number) return number;
+        return cell.isEmpty() ? null : text(cell);
+    }
+
+    static boolean holdsStructure(String text) {
+        int start = 0;
+        while (text.startsWith("'", start)) start++;
+        return isStructure(text.substring(start));
+    }
+
+    private static Object structure(String text) {
+        try {
+            return text.startsWith("{") || text.startsWith("[") ? PlainJson.read(text) : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package moldau.records.format;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import moldau.records.json.FieldSelection;
+import moldau.records.json.MemoryMeter;
+import moldau.records.json.PlainJson;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+
+/// A parsed Avro schema. Its references supply named types.
+final class AvroSchema implements ParsedSchema {
+    /// The attributes that come first in the normalized form, in Avro's own order. All others follow alphabetically.
+    private static final List<String> LEADING = List.of("type", "name", "namespace", "doc", "fields", "symbols",
+            "items", "values", "size", "default");
+    private static final List<String> OF_SCHEMAS = List.of("type", "fields", "items", "values");
+
+    private final String source;
+    private final SequencedMap<String, String> references;
+    private final Schema schema;
+    private final String whole;
+
+    private AvroSchema(String source, SequencedMap<String, String> references) {
+        this.source = source;
+        this.references = references;
+        this.schema = read(NameValidator.NO_VALIDATION);
+        this.whole = schema.toString();
+    }
+
+    static ParsedSchema parse(String text, SequencedMap<String, String> references) {
+        return new AvroSchema(PlainJson.write(PlainJson.readCommented(text)), references);
+    }
+
+    private Schema read(NameValidator names) {
+        // Connectors have always written defaults that do not fit their type.
+        var parser = new Schema.Parser(names).setValidateDefaults(false);
+        references.values().stream().distinct().forEach(parser::parse);
+        return parser.parse(source);
+    }
+
+    @Override
+    public void checkNew() {
+        try {
+            read(NameValidator.UTF_VALIDATOR);
+        } catch (AvroRuntimeException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /// Returns the source text if the schema has references, because Avro's own printing would inline the referenced
+    /// types.
+    @Override
+    public String text(boolean normalize) {
+        String text = references.isEmpty() ? whole : source;
+        return normalize ? normal(text) : text;
+    }
+
+    @Override
+    public String identity(boolean normalize) {
+        return normalize ? PlainJson.write(comparable(PlainJson.read(normal(whole)))) : whole;
+    }
+
+    /// When Confluent's registry normalizes, it stores the default `0` of a double as `0.0`, and drops an empty `doc`.
+    /// Serializers go on sending what their code has.
+    private static Object comparable(Object value) {
+        if (value instanceof BigDecimal number) return number.stripTrailingZeros();
+        if (value instanceof List<?> list) return list.stream().map(AvroSchema::comparable).toList();
+        if (!(value instanceof Map<?, ?> map)) return value;
+        var rest = new LinkedHashMap<Object, Object>(map);
+        if (rest.containsKey("type")) rest.remove("doc", "");
+        rest.replaceAll((_, each) -> comparable(each));
+        return rest;
+    }
+
+    /// Compares without `avro.java.string`, which Avro's compiler adds to the schema of a generated Java class.
+    @Override
+    public boolean isSpellingOf(ParsedSchema stored) {
+        return withoutStringClass(PlainJson.read(identity(true)))
+                .equals(withoutStringClass(PlainJson.read(stored.identity(true))));
+    }
+
+    private static Object withoutStringClass(Object schema) {
+        if (schema instanceof List<?> list) return list.stream().map(AvroSchema::withoutStringClass).toList();
+        if (!(schema instanceof Map<?, ?> map)) return schema;
+        var rest = new LinkedHashMap<Object, Object>(map);
+        rest.remove("avro.java.string");
+        rest.replaceAll((name, each) -> OF_SCHEMAS.contains(name) ? withoutStringClass(each) : each);
+        return rest.size() == 1 && rest.containsKey("type") ? rest.get("type") : rest;
+    }
+
+    private static String normal(String text) {
+        return PlainJson.write(ordered(PlainJson.sorted(PlainJson.read(text)), true));
+    }
+
+    /// @param isSchema false inside a default value or a custom attribute, where `aliases` is not a keyword
+    private static Object ordered(Object value, boolean isSchema) {
+        if (value instanceof List<?> list) return list.stream().map(each -> ordered(each, isSchema)).toList();
+        if (!(value instanceof Map<?, ?> map)) return value;
+        var ordered = new LinkedHashMap<Object, Object>();
+        // A field's attributes begin with "name", and a named type's with "type".
+        boolean isType = map.containsKey("fields") || map.containsKey("symbols") || map.containsKey("size");
+        if (!isType && map.containsKey("name")) ordered.put("name", null);
+        for (String each : LEADING) if (map.containsKey(each)) ordered.put(each, null);
+        map.forEach((name, each) -> ordered.put(name, isSchema && name.equals("aliases") && each instanceof List<?> all
+                ? all.stream().map(String::valueOf).sorted().toList()
+                : ordered(each, isSchema && OF_SCHEMAS.contains(name))));
+        return ordered;
+    }
+
+    @Override
+    public String formatted(String format) {
+        return format.equals("resolved") ? whole : null;
+    }
+
+    @Override
+    public List<String> whyUnreadable(ParsedSchema writer) {
+        return AvroCompatibility.of(schema, ((AvroSchema) writer).schema);
+    }
+
+    @Override
+    public boolean isString() {
+        return schema.getType() == Schema.Type.STRING;
+    }
+
+    @Override
+    public String recordName() {
+        return schema.getType() == Schema.Type.RECORD ? schema.getFullName() : null;
+    }
+
+    @Override
+    public boolean hasField(String name) {
+        return schema.getType() == Schema.Type.RECORD && schema.getField(name) != null;
+    }
+
+    @Override
+    public Map<String, FieldType> fields(String message) {
+        var fields = new LinkedHashMap<String, FieldType>();
+        if (schema.getType() != Schema.Type.RECORD) return fields;
+        for (Schema.Field each : schema.getFields()) {
+            boolean isRequired = !each.hasDefaultValue() && !each.schema().isNullable();
+            fields.put(each.name(), new FieldType(kind(each.schema()), isRequired));
+        }
+        return fields;
+    }
+
+    @Override
+    public Declaration declaration(String message) {
+        return new AvroTypes().declaration(schema);
+    }
+
+    @Override
+    public Evolution evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
+        return writer instanceof AvroSchema other && !other.whole.equals(whole)
+                ? new AvroEvolution(schema, other.schema, meter) : null;
+    }
+
+    private static FieldType.Kind kind(Schema type) {
+        if (type.getLogicalType() instanceof LogicalTypes.Decimal) return FieldType.Kind.NUMBER;
+        return switch (type.getType()) {
+            // A time is given as a text or as a number.
+            case INT, LONG -> type.getLogicalType() == null ? FieldType.Kind.NUMBER : FieldType.Kind.ANY;
+            case FLOAT, DOUBLE -> FieldType.Kind.NUMBER;
+            case BOOLEAN -> FieldType.Kind.BOOLEAN;
+            case RECORD, ARRAY, MAP -> FieldType.Kind.STRUCTURE;
+            case UNION -> {
+                List<FieldType.Kind> kinds = type.getTypes().stream().filter(each -> !each.isNullable())
+                        .map(AvroSchema::kind).distinct().toList();
+                yield kinds.size() == 1 ? kinds.getFirst() : FieldType.Kind.ANY;
+            }
+            default -> FieldType.Kind.TEXT;
+        };
+    }
+
+    @Override
+    public Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter) {
+        AvroPlan plan = AvroPlan.of(schema, wanted);
+        return payload -> AvroReading.read(plan, payload, spelling, meter);
+    }
+
+    @Override
+    public byte[] encode(Object value, String message) {
+        return encode(value, message, JsonSpelling.PLAIN);
+    }
+
+    @Override
+    public byte[] encode(Object value, String message, JsonSpelling spelling) {
+        return schema.getType() == Schema.Type.BYTES ? AvroWriting.withoutLength(schema, value, spelling)
+                : AvroWriting.write(schema, value, spelling);
+    }
+}

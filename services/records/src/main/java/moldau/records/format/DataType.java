@@ -1,0 +1,217 @@
+package moldau.records.format;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// The type that a schema declares for a value, at every level, in terms that all formats share. It describes what
+/// [ParsedSchema#decode] gives in the plain spelling, without the names of union branches. SQL, Parquet, conditions,
+/// charts and the converter all take the meaning of a value from here.
+public sealed interface DataType {
+    enum Simple implements DataType {
+        /// The schema leaves the type open, or there is no schema.
+        ANY,
+        BOOLEAN,
+        INT32,
+        INT64,
+        FLOAT,
+        DOUBLE,
+        TEXT,
+        /// In Base64.
+        BYTES,
+        DATE
+    }
+
+    record Decimal(int precision, int scale) implements DataType {
+        /// Protobuf's `uint64`, whose values are digits in quotes.
+        public static final Decimal UNSIGNED_64 = new Decimal(20, 0);
+    }
+
+    /// @param digits of a second's fraction that a value may have
+    record Time(Kind kind, int digits) implements DataType {
+        public enum Kind { INSTANT, LOCAL_DATE_TIME, TIME_OF_DAY }
+    }
+
+    /// A time or a number that is decoded as something else, such as a count of days.
+    ///
+    /// @param scale of a decimal; null if each value has its own
+    record Logical(LogicalType type, DataType spelled, Integer scale) implements DataType {
+        /// See [LogicalType#meaningOf].
+        public Object meaningOf(Object value) {
+            return type.meaningOf(value, scale);
+        }
+
+        public boolean isDecimal() {
+            return type.kind() == LogicalType.Kind.DECIMAL;
+        }
+
+        @Override
+        public Logical logical() {
+            return this;
+        }
+
+        @Override
+        public DataType field(String name) {
+            return spelled.field(name);
+        }
+    }
+
+    record ListOf(Declaration item) implements DataType {
+        @Override
+        public DataType element() {
+            return item.type();
+        }
+    }
+
+    /// Its keys are texts, as in JSON.
+    record MapOf(Declaration item) implements DataType {
+        @Override
+        public DataType element() {
+            return item.type();
+        }
+
+        @Override
+        public DataType field(String name) {
+            return item.type();
+        }
+    }
+
+    /// A value that is read by a later version of its schema. It keeps the fields that this version lacks.
+    record Evolved(DataType latest, DataType written) implements DataType {
+        public static DataType of(DataType latest, DataType written) {
+            if (latest == Simple.ANY) return written;
+            return written == Simple.ANY || latest.equals(written) ? latest : new Evolved(latest, written);
+        }
+
+        @Override
+        public DataType field(String name) {
+            return of(latest.field(name), written.field(name));
+        }
+
+        @Override
+        public DataType element() {
+            return of(latest.element(), written.element());
+        }
+
+        @Override
+        public List<DataType> branches() {
+            return oneOf(List.of(latest, written)).branches();
+        }
+
+        @Override
+        public Logical logical() {
+            // A time is converted to the latest unit, but a decimal keeps the scale that it was written with.
+            return written.logical() instanceof Logical own && own.isDecimal() ? own : latest.logical();
+        }
+    }
+
+    /// A value of one of several types. Null is not among them, because any value may be missing.
+    record OneOf(List<DataType> branches) implements DataType {
+        @Override
+        public DataType field(String name) {
+            return oneOf(branches.stream().map(each -> each.field(name)).toList());
+        }
+
+        @Override
+        public DataType element() {
+            return oneOf(branches.stream().map(DataType::element).toList());
+        }
+
+        @Override
+        public Logical logical() {
+            Logical first = branches.getFirst().logical();
+            return first != null && branches.stream().allMatch(each -> each instanceof Logical other
+                    && other.type == first.type && Objects.equals(other.scale, first.scale)) ? first : null;
+        }
+    }
+
+    /// A record, an object or a message. It may contain itself, so it is equal only to itself.
+    final class Fields implements DataType {
+        private final Map<String, DataType> types = new LinkedHashMap<>();
+        private final Map<String, Declaration> declarations = new HashMap<>();
+        private final String name;
+        private final ConnectMetadata connect;
+
+        Fields(String name, ConnectMetadata connect) {
+            this.name = name;
+            this.connect = connect;
+        }
+
+        /// Adds a field. Called only while the type is being built from a schema.
+        void add(String field, Declaration declaration) {
+            types.put(field, declaration.type());
+            declarations.put(field, declaration);
+        }
+
+        /// Returns the record's or message's name, or null if it has none.
+        public String name() {
+            return name;
+        }
+
+        public ConnectMetadata connect() {
+            return connect;
+        }
+
+        public Declaration declaration(String field) {
+            return declarations.getOrDefault(field, Declaration.OPEN);
+        }
+
+        /// Returns the fields' types by name, in the order of the schema.
+        public Map<String, DataType> types() {
+            return Collections.unmodifiableMap(types);
+        }
+
+        @Override
+        public DataType field(String name) {
+            return types.getOrDefault(name, Simple.ANY);
+        }
+    }
+
+    /// The type of a field or of a map's entry.
+    default DataType field(String name) {
+        return Simple.ANY;
+    }
+
+    /// The type of the elements of a list or a map.
+    default DataType element() {
+        return Simple.ANY;
+    }
+
+    /// The types that a value may have. None of them is a [OneOf].
+    default List<DataType> branches() {
+        return List.of(this);
+    }
+
+    /// Returns the logical type that all values have, or null if they mean what they show.
+    default Logical logical() {
+        return null;
+    }
+
+    /// The type that the decoded values have, whatever they mean.
+    default DataType spelled() {
+        return this;
+    }
+
+    /// The type in the latest version of the schema that declares it.
+    default DataType latest() {
+        return this;
+    }
+
+    default boolean isNumber() {
+        return this == Simple.INT32 || this == Simple.INT64 || this == Simple.FLOAT || this == Simple.DOUBLE
+                || this instanceof Decimal || this instanceof Logical && spelled().isNumber();
+    }
+
+    /// Returns the flattened union of these types. [Simple#ANY] is left out, because it says nothing about a value.
+    static DataType oneOf(List<DataType> types) {
+        var branches = new LinkedHashSet<DataType>();
+        for (DataType each : types) branches.addAll(each.branches());
+        branches.remove(Simple.ANY);
+        if (branches.isEmpty()) return Simple.ANY;
+        return branches.size() == 1 ? branches.getFirst() : new OneOf(List.copyOf(branches));
+    }
+}

@@ -1,0 +1,119 @@
+package moldau.records.format;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.records.json.JsonFields;
+
+/// Reads the constraints of one JSON Schema, hiding the differences between drafts.
+record JsonKeywords(Map<String, Object> all) {
+    private static final List<String> TYPES = List.of("null", "boolean", "number", "string", "array", "object");
+
+    /// A numeric minimum or maximum, which may be exclusive.
+    record Extreme(BigDecimal number, boolean isExcluded) {}
+
+    /// @param schema a map, or a boolean schema, which has no keywords
+    static JsonKeywords of(Object schema) {
+        return new JsonKeywords(schema instanceof Map ? JsonFields.of(schema).all() : Map.of());
+    }
+
+    List<?> list(String keyword) {
+        return all.get(keyword) instanceof List<?> list ? list : List.of();
+    }
+
+    Map<String, Object> map(String keyword) {
+        return of(all.get(keyword)).all;
+    }
+
+    /// Returns a numeric keyword's value, or null if it is absent.
+    BigDecimal number(String keyword) {
+        return all.get(keyword) instanceof BigDecimal number ? number : null;
+    }
+
+    /// The schemas that a value must fit as well.
+    List<Object> parts() {
+        var parts = new ArrayList<Object>(list("allOf"));
+        if (all.get("$ref") instanceof JsonDocuments.Pointer pointer) parts.add(pointer.target);
+        return parts;
+    }
+
+    JsonKeywords with(String keyword, Object value) {
+        var changed = new LinkedHashMap<>(all);
+        changed.put(keyword, value);
+        return new JsonKeywords(changed);
+    }
+
+    JsonKeywords without(String keyword) {
+        var changed = new LinkedHashMap<>(all);
+        changed.remove(keyword);
+        return new JsonKeywords(changed);
+    }
+
+    /// The only values that fit; null if they are not listed.
+    List<?> values() {
+        if (all.containsKey("const")) return Collections.singletonList(all.get("const"));
+        return all.containsKey("enum") ? list("enum") : null;
+    }
+
+    List<?> types() {
+        if (all.get("type") instanceof String type) return List.of(type);
+        if (all.containsKey("type")) return list("type");
+        return values() == null ? TYPES : values().stream().map(JsonKeywords::typeOf).distinct().toList();
+    }
+
+    private static String typeOf(Object value) {
+        return switch (value) {
+            case null -> "null";
+            case Boolean _ -> "boolean";
+            case BigDecimal number -> number.stripTrailingZeros().scale() <= 0 ? "integer" : "number";
+            case String _ -> "string";
+            case List<?> _ -> "array";
+            default -> "object";
+        };
+    }
+
+    /// @param sign 1 for the greatest, -1 for the least
+    /// @return null if there is none
+    Extreme extreme(int sign) {
+        String excluding = sign > 0 ? "exclusiveMaximum" : "exclusiveMinimum";
+        BigDecimal included = number(sign > 0 ? "maximum" : "minimum");
+        BigDecimal excluded = number(excluding);
+        if (excluded != null && (included == null || sign * excluded.compareTo(included) <= 0)) {
+            return new Extreme(excluded, true);
+        }
+        return included == null ? null : new Extreme(included, Boolean.TRUE.equals(all.get(excluding)));
+    }
+
+    /// The schemas of the first items of a list.
+    List<?> tuple() {
+        return all.containsKey("prefixItems") ? list("prefixItems") : list("items");
+    }
+
+    Object item(int index) {
+        if (index < tuple().size()) return tuple().get(index);
+        return all.getOrDefault(all.get("items") instanceof List ? "additionalItems" : "items", true);
+    }
+
+    BigDecimal leastContained() {
+        return number("minContains") == null ? BigDecimal.ONE : number("minContains");
+    }
+
+    /// The schemas that a property of this name must fit.
+    List<Object> property(String name) {
+        var schemas = new ArrayList<>();
+        if (map("properties").containsKey(name)) schemas.add(map("properties").get(name));
+        map("patternProperties").forEach((pattern, schema) -> {
+            JsonEffort.current().spend(pattern.length());
+            if (JsonEffort.pattern(pattern).matches(name)) schemas.add(schema);
+        });
+        return schemas.isEmpty() ? List.of(others()) : schemas;
+    }
+
+    /// The schema of properties that are not named.
+    Object others() {
+        return all.getOrDefault("additionalProperties", true);
+    }
+}

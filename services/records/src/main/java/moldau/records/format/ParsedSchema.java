@@ -1,0 +1,132 @@
+package moldau.records.format;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import moldau.records.json.FieldSelection;
+import moldau.records.json.MemoryMeter;
+
+/// A parsed schema with all its references. Thread-safe.
+///
+/// Invalid input causes an `IllegalArgumentException` that says where and why.
+public interface ParsedSchema {
+    /// Returns the text that the registry stores.
+    ///
+    /// @param normalize whether to sort the elements whose order has no meaning
+    String text(boolean normalize);
+
+    /// Returns a key for comparison. Two schemas with the same references and the same key are the same schema.
+    default String identity(boolean normalize) {
+        return text(normalize);
+    }
+
+    /// The text to keep instead of this one, so that the sender's records fit it; null if they fit this text anyway.
+    ///
+    /// @param normalizes whether the request asks for normalization
+    /// @param isJavaScript whether it comes from Confluent's client for JavaScript
+    default String asMeantBySender(boolean normalizes, boolean isJavaScript) {
+        return null;
+    }
+
+    /// Whether code that was generated from the stored schema may describe itself with this one. A lookup accepts
+    /// that if no version is equal.
+    ///
+    /// @param stored of the same type
+    default boolean isSpellingOf(ParsedSchema stored) {
+        return false;
+    }
+
+    /// Returns the schema in the form that the query parameter `format` names, or null if it has no such form.
+    default String formatted(String format) {
+        return null;
+    }
+
+    /// Applies the checks that only new schemas must pass, so that those which another registry has accepted stay
+    /// usable.
+    default void checkNew() {}
+
+    /// Why a reader of this schema cannot read all that a writer of the other one may write; empty if it can.
+    ///
+    /// @param writer of the same type
+    List<String> whyUnreadable(ParsedSchema writer);
+
+    /// @param isLenient whether a JSON writer is trusted to send no property that its schema does not name
+    default List<String> whyUnreadable(ParsedSchema writer, boolean isLenient) {
+        return whyUnreadable(writer);
+    }
+
+    /// The full name of its record or first message, or its title; null if it has none.
+    String recordName();
+
+    /// Whether its outermost record, object or messages have a field of this name.
+    boolean hasField(String name);
+
+    /// The fields of its outermost record, object or message, by name; empty if it declares none.
+    ///
+    /// @param message of Protobuf; null for the first
+    default Map<String, FieldType> fields(String message) {
+        return Map.of();
+    }
+
+    /// Returns the name of the Protobuf message in a payload, or null for other formats.
+    ///
+    /// @param payload as for [#decode], but its position is not changed
+    default String messageOf(ByteBuffer payload) {
+        return null;
+    }
+
+    /// What it declares about its values, at every level. It is worked out at each call.
+    ///
+    /// @param message of Protobuf; null for the first
+    Declaration declaration(String message);
+
+    /// The type of [#declaration].
+    default DataType type(String message) {
+        return declaration(message).type();
+    }
+
+    /// Gives the values of another schema the field names and defaults of this one.
+    ///
+    /// @param message of Protobuf; null for other formats
+    /// @param meter is told what the added names and defaults take
+    /// @return null if the values stay as they are
+    default Evolution evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
+        if (writer.getClass() != getClass() || writer == this) return null;
+        Declaration wanted = declaration(message);
+        return wanted.type() == DataType.Simple.ANY ? null
+                : new FieldEvolution(wanted, writer.declaration(message), meter);
+    }
+
+    /// Whether the whole schema is Avro's `string`, as is common for keys. Such a value is typed and shown without
+    /// quotes.
+    default boolean isString() {
+        return false;
+    }
+
+    /// Decodes the bytes after the schema id into a value that [moldau.records.json.PlainJson] can write.
+    default Object decode(ByteBuffer payload) {
+        return decode(payload, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
+    }
+
+    /// @param meter is charged for the memory of the decoded value and of its JSON text
+    default Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        return decoder(FieldSelection.ALL, spelling, meter).apply(payload);
+    }
+
+    /// Prepares to [#decode] many payloads on one thread. A payload that is corrupt in a field that is not wanted is
+    /// refused all the same.
+    ///
+    /// @param wanted all fields, unless the spelling is plain
+    Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter);
+
+    /// Encodes a JSON value, as the inverse of [#decode].
+    ///
+    /// @param message the Protobuf message's name; null for the first
+    byte[] encode(Object value, String message);
+
+    /// Encodes a JSON value in the given spelling. Only Avro needs to be told the spelling.
+    default byte[] encode(Object value, String message, JsonSpelling spelling) {
+        return encode(value, message);
+    }
+}

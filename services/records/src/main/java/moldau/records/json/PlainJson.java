@@ -1,0 +1,246 @@
+package moldau.records.json;
+
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.core.json.JsonWriteFeature;
+
+/// JSON as maps in the order of the text, lists, texts, `BigDecimal`, booleans and null. The parser bounds depth and
+/// sizes.
+public final class PlainJson {
+    /// The estimated memory of a parsed number, string or map entry, without its characters.
+    public static final int VALUE_BYTES = 56;
+    /// The estimated memory of a parsed map or list, without its entries.
+    public static final int CONTAINER_BYTES = 112;
+
+    private static final JsonFactory STRICT = new JsonFactory();
+    private static final JsonFactory COMMENTED = JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+            .build();
+    private static final JsonFactory OF_RECORDS = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS).build();
+    /// Larger exponents are rejected, because arithmetic with `1e999999999` would take minutes.
+    private static final int EXPONENT_MAX = 10_000;
+    /// Matches the hints for programmers in Jackson's error messages, which are removed for users.
+    private static final Pattern ADVICE = Pattern.compile(
+            "(?s)(: enable `| \\((not recognized as|start marker at|for \\w+ starting at|consider)).*");
+
+    private PlainJson() {}
+
+    /// @throws IllegalArgumentException if it is not one value of JSON
+    public static Object read(String text) {
+        return read(text, FieldSelection.ALL);
+    }
+
+    /// Like [#read(String)], but leaves out the fields that are not selected. They are still checked.
+    public static Object read(String text, FieldSelection wanted) {
+        return read(STRICT, text, wanted);
+    }
+
+    /// Like [#read], but allows Java-style comments.
+    public static Object readCommented(String text) {
+        return read(COMMENTED, text, FieldSelection.ALL);
+    }
+
+    /// Like [#read], but allows `NaN`, `Infinity` and `-Infinity`, which Python writes. Each becomes a `Double`.
+    public static Object readRecord(String text) {
+        return readRecord(text, FieldSelection.ALL);
+    }
+
+    public static Object readRecord(String text, FieldSelection wanted) {
+        return read(OF_RECORDS, text, wanted);
+    }
+
+    /// Whether NaN or an infinity occurs anywhere in a value.
+    public static boolean hasNotFinite(Object value) {
+        return switch (value) {
+            case Double number -> !Double.isFinite(number);
+            case Map<?, ?> map -> hasNotFinite(map.values());
+            case Collection<?> all -> all.stream().anyMatch(PlainJson::hasNotFinite);
+            case null, default -> false;
+        };
+    }
+
+    /// Estimates the most memory that [#read] needs for this UTF-8 text, without parsing it. Depending on the number of
+    /// values, that is between two and fifty times the size of the text.
+    public static long treeBytes(byte[] json) {
+        long bytes = 2L * json.length;
+        boolean isInString = false;
+        for (int i = 0; i < json.length; i++) {
+            byte each = json[i];
+            if (each == '"') isInString = !isInString;
+            else if (isInString) i += each == '\\' ? 1 : 0;
+            else if (each == '{' || each == '[') bytes += CONTAINER_BYTES + VALUE_BYTES;
+            else if (each == ',' || each == ':') bytes += VALUE_BYTES;
+        }
+        return bytes;
+    }
+
+    private static Object read(JsonFactory factory, String text, FieldSelection wanted) {
+        try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
+            if (parser.nextToken() == null) throw new IllegalArgumentException("malformed JSON: the text is empty");
+            Object value = value(parser, wanted);
+            if (parser.nextToken() != null) throw new IllegalArgumentException(
+                    "malformed JSON: the text contains more than one value");
+            return value;
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(complaint(e));
+        }
+    }
+
+    /// What a parser has found wrong and where, in words for users.
+    public static String complaint(JacksonException e) {
+        String where = e.getLocation() == null ? ""
+                : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
+        return "malformed JSON" + where + ": " + ADVICE.matcher(e.getOriginalMessage()).replaceFirst("");
+    }
+
+    /// Reads the value at whose start the parser is, and leaves the parser at its end.
+    public static Object value(JsonParser parser) {
+        return value(parser, FieldSelection.ALL);
+    }
+
+    private static Object value(JsonParser parser, FieldSelection wanted) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                var map = new LinkedHashMap<String, Object>();
+                while (parser.nextToken() != JsonToken.END_OBJECT) {
+                    String name = parser.currentName();
+                    parser.nextToken();
+                    FieldSelection part = wanted.field(name);
+                    if (part == null) skip(parser);
+                    else map.put(name, value(parser, part));
+                }
+                yield map;
+            }
+            case START_ARRAY -> {
+                List<Object> list = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) list.add(value(parser));
+                yield list;
+            }
+            case VALUE_NUMBER_INT -> number(parser.getString());
+            case VALUE_NUMBER_FLOAT ->
+                    isNotFinite(parser) ? Double.valueOf(parser.getDoubleValue()) : number(parser.getString());
+            case VALUE_TRUE -> true;
+            case VALUE_FALSE -> false;
+            case VALUE_NULL -> null;
+            default -> parser.getString();
+        };
+    }
+
+    /// Whether the current token is `NaN` or an infinity, without quotes.
+    public static boolean isNotFinite(JsonParser parser) {
+        if (parser.currentToken() != JsonToken.VALUE_NUMBER_FLOAT) return false;
+        String text = parser.getString();
+        return !Character.isDigit(text.charAt(text.length() - 1));
+    }
+
+    /// Unlike the parser's own skipping, this refuses the numbers that [#number] refuses.
+    private static void skip(JsonParser parser) {
+        if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT && !isNotFinite(parser)) number(parser.getString());
+        if (!parser.currentToken().isStructStart()) return;
+        while (!parser.nextToken().isStructEnd()) skip(parser);
+    }
+
+    /// As `BigDecimal` reads a number, except that `-0.0` keeps its sign.
+    public static BigDecimal number(String text) {
+        var number = new BigDecimal(text);
+        if (number.signum() == 0 && number.scale() > 0 && text.startsWith("-")) number = new NegativeZero(number);
+        if (Math.abs((long) number.scale()) <= EXPONENT_MAX) return number;
+        throw new IllegalArgumentException("the exponent of " + text + " exceeds " + EXPONENT_MAX);
+    }
+
+    /// Returns compact JSON. Numbers of any class are accepted; NaN and the infinities become strings. A
+    /// [SerializableString] is taken as JSON that is written already.
+    public static String write(Object value) {
+        return write(STRICT, value);
+    }
+
+    /// Like [#write(Object)], but writes NaN and the infinities without quotes, as Python does.
+    public static String writeRecord(Object value) {
+        return write(OF_RECORDS, value);
+    }
+
+    private static String write(JsonFactory factory, Object value) {
+        var text = new StringWriter();
+        try (JsonGenerator json = factory.createGenerator(ObjectWriteContext.empty(), text)) {
+            write(json, value);
+        }
+        return withHalvesEscaped(text.toString());
+    }
+
+    /// Programs that cut a string in the middle of an emoji write half of a surrogate pair. JSON can hold that as an
+    /// escape, but UTF-8 has no bytes for it.
+    private static String withHalvesEscaped(String json) {
+        StringBuilder escaped = null;
+        int copied = 0;
+        for (int at = 0; at < json.length(); at++) {
+            char each = json.charAt(at);
+            if (!Character.isSurrogate(each)) continue;
+            if (json.codePointAt(at) != each) {
+                at++;
+                continue;
+            }
+            if (escaped == null) escaped = new StringBuilder();
+            escaped.append(json, copied, at).append("\\u").append(Integer.toHexString(each));
+            copied = at + 1;
+        }
+        return escaped == null ? json : escaped.append(json, copied, json.length()).toString();
+    }
+
+    /// Writes a value to a Jackson generator of any format.
+    public static void write(JsonGenerator json, Object value) {
+        switch (value) {
+            case null -> json.writeNull();
+            case Map<?, ?> map -> {
+                json.writeStartObject();
+                map.forEach((name, each) -> write(json.writeName(name.toString()), each));
+                json.writeEndObject();
+            }
+            case Collection<?> list -> {
+                json.writeStartArray();
+                for (Object each : list) write(json, each);
+                json.writeEndArray();
+            }
+            case SerializableString written -> json.writeRawValue(written);
+            case Boolean flag -> json.writeBoolean(flag);
+            case BigDecimal number -> json.writeNumber(number);
+            case BigInteger number -> json.writeNumber(number);
+            case Double number -> json.writeNumber(number);
+            case Float number -> json.writeNumber(number);
+            case Number number -> json.writeNumber(number.longValue());
+            default -> json.writeString(value.toString());
+        }
+    }
+
+    /// The same value with the names of all objects in alphabetical order.
+    public static Object sorted(Object value) {
+        if (value instanceof List<?> list) return list.stream().map(PlainJson::sorted).toList();
+        if (!(value instanceof Map<?, ?> map)) return value;
+        var sorted = new TreeMap<String, Object>();
+        map.forEach((name, each) -> sorted.put((String) name, sorted(each)));
+        return sorted;
+    }
+
+    /// Builds a mutable object from alternating names and values. Null values are left out.
+    public static Map<String, Object> object(Object... pairs) {
+        var object = new LinkedHashMap<String, Object>();
+        for (int i = 0; i < pairs.length; i += 2) if (pairs[i + 1] != null) object.put((String) pairs[i], pairs[i + 1]);
+        return object;
+    }
+}

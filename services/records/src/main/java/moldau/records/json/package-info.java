@@ -1,0 +1,2 @@
+/// JSON as maps, lists, texts, numbers and booleans.
+package moldau.records.json;

@@ -1,0 +1,48 @@
+package moldau.records.key;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import moldau.client.Event;
+
+/// The records of one HTTP request, in the partitions that [KeyPlacement] gives them.
+///
+/// @param records in the order of the request
+/// @param notices for the caller, in ASCII
+public record PlacedRecords(List<Placed> records, List<String> notices) {
+    /// @param copies of a tombstone, for the other partitions that have its key
+    public record Placed(Event event, List<Event> copies) {}
+
+    /// Blocks.
+    ///
+    /// @param named the partitioner that the request names, or null
+    public static PlacedRecords of(List<Event> events, KeyPlacement placement, KeyPartitioner named, int partitions) {
+        if (events.stream().noneMatch(KeyPlacement::isPlacedByKey)) {
+            return new PlacedRecords(events.stream().map(each -> new Placed(each, List.of())).toList(), List.of());
+        }
+        KeyPlacement.Choice choice = placement.choose(named, partitions);
+        var notices = new ArrayList<String>();
+        notices.add(choice.notice());
+        Supplier<List<Placed>> place = () -> events.stream().map(each -> new Placed(choice.placed(each, partitions),
+                KeyPlacement.needsSearch(each, partitions) ? placement.copiesOf(each) : List.of())).toList();
+        List<Placed> placed;
+        if (events.stream().noneMatch(each -> KeyPlacement.needsSearch(each, partitions))) {
+            placed = place.get();
+        } else {
+            // Another request may search by another partitioner.
+            synchronized (placement) {
+                notices.add(placement.search(choice.partitioner()));
+                placed = place.get();
+            }
+        }
+        long copies = placed.stream().mapToLong(each -> each.copies.size()).sum();
+        if (copies > 0) notices.add(noticeOfCopies(copies));
+        notices.removeIf(Objects::isNull);
+        return new PlacedRecords(placed, notices);
+    }
+
+    public static String noticeOfCopies(long count) {
+        return "further tombstones for keys that are in another partition than their hash names: " + count;
+    }
+}

@@ -1,0 +1,249 @@
+package moldau.records.value;
+
+import java.lang.ref.Reference;
+import java.lang.ref.SoftReference;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.UUID;
+import java.util.function.Function;
+import moldau.client.Received;
+import moldau.records.format.JsonSpelling;
+import moldau.records.format.ParsedSchema;
+import moldau.records.json.FieldSelection;
+import moldau.records.json.MemoryMeter;
+import moldau.records.json.PlainJson;
+import moldau.records.subject.RegistryError;
+import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SchemaLookup;
+import moldau.records.subject.SubjectNames;
+import moldau.wire.batch.SchemaMark;
+
+/// Decodes keys and values to JSON: with the registry's schema if they name one, and otherwise as CBOR or MessagePack,
+/// unless [#readAs] chooses a format. The registry is first contacted when a record names a schema. Not thread-safe.
+public final class RecordDecoder {
+    private static final int SCHEMAS_MAX = 200;
+    private static final int PLANS_MAX = 1_000;
+    /// How long a failed schema lookup is cached before it is retried.
+    private static final Duration DOUBT = Duration.ofSeconds(10);
+
+    /// @param guid null if the record names an id
+    private record Named(String topic, SchemaMark part, int id, UUID guid) {
+        // These two run for each record, and the generated ones are slow without the optimizing compiler.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Named it && id == it.id && part == it.part && Objects.equals(topic, it.topic)
+                    && Objects.equals(guid, it.guid);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (id + Objects.hashCode(guid)) + Objects.hashCode(topic);
+        }
+
+        @Override
+        public String toString() {
+            return guid == null ? Integer.toString(id) : guid.toString();
+        }
+    }
+
+    /// @param schema null if it failed. Only the registry's cache keeps it alive when memory is short.
+    private record Found(Reference<ParsedSchema> schema, String type, Decoded failure, long atNanos) {
+        boolean isFailing() {
+            return schema == null && System.nanoTime() - atNanos < DOUBT.toNanos();
+        }
+    }
+
+    /// @param message of Protobuf; null for other formats
+    private record Planned(Named schema, String message, boolean isByLatest) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Planned it && schema.equals(it.schema) && Objects.equals(message, it.message)
+                    && isByLatest == it.isByLatest;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * schema.hashCode() + Objects.hashCode(message);
+        }
+    }
+
+    private final SchemaLookup registry;
+    private final JsonSpelling spelling;
+    private final MemoryMeter meter;
+    private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Planned, Reference<ReadingPlan>> plans = new HashMap<>();
+    /// The last failure of an unavailable registry, or null. It applies to all ids for a while, so that each does not
+    /// wait for its own timeout.
+    private Found silence;
+    private ParsedSchema lastSchema;
+    private ParsedSchema lastReaderSchema;
+    private String lastMessage;
+    private ReadAs keyAs = ReadAs.AUTO;
+    private ReadAs valueAs = ReadAs.AUTO;
+
+    public RecordDecoder(SchemaLookup registry) {
+        this(registry, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
+    }
+
+    /// @param meter is charged for the memory of decoding a record and reading its fields
+    public RecordDecoder(SchemaLookup registry, JsonSpelling spelling, MemoryMeter meter) {
+        this.spelling = spelling;
+        this.meter = meter;
+        this.registry = registry;
+    }
+
+    /// Chooses how keys and values are read from now on; null is [ReadAs#AUTO]. With any other choice, what does not
+    /// fit it is [Decoded.Undecodable].
+    public RecordDecoder readAs(ReadAs key, ReadAs value) {
+        keyAs = key == null ? ReadAs.AUTO : key;
+        valueAs = value == null ? ReadAs.AUTO : value;
+        return this;
+    }
+
+    public ReadAs keyAs() {
+        return keyAs;
+    }
+
+    public ReadAs valueAs() {
+        return valueAs;
+    }
+
+    /// @return null if there is nothing to decode
+    public Decoded key(Received record) {
+        return decode(record, record.key(), SchemaMark.KEY, keyAs, null, FieldSelection.ALL);
+    }
+
+    /// @return null if there is nothing to decode
+    public Decoded value(Received record) {
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs, null, FieldSelection.ALL);
+    }
+
+    /// As [#value], for a reader of its fields: an older value comes also as [Decoded.Text#evolved].
+    ///
+    /// @param wanted the fields that are decoded of a value with a schema; the same object for all records, or all
+    public Decoded valueBy(LatestSchemas latest, Received record, FieldSelection wanted) {
+        assert spelling == JsonSpelling.PLAIN : spelling;
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs, latest, wanted);
+    }
+
+    /// The schema of the key or value that was decoded last; null if there is none.
+    public ParsedSchema lastSchema() {
+        return lastSchema;
+    }
+
+    /// Returns the reader schema to which the last value was converted, or null if it was not converted.
+    public ParsedSchema lastReaderSchema() {
+        return lastReaderSchema;
+    }
+
+    /// The Protobuf message of the value that was decoded last; null for another format.
+    public String lastMessage() {
+        return lastMessage;
+    }
+
+    /// The record with text in the place of what was decoded.
+    public static Received readable(Received record, Decoded key, Decoded value) {
+        return with(record, key, value, Decoded.Text::text);
+    }
+
+    /// The record as [Where] should see it.
+    static Received searchable(Received record, Decoded key, Decoded value) {
+        return with(record, key, value, Decoded.Text::searched);
+    }
+
+    private static Received with(Received record, Decoded key, Decoded value, Function<Decoded.Text, String> text) {
+        return new Received(record.topic(), record.partition(), record.offset(), record.timestampMs(),
+                record.appendTime(), bytes(key, text, record.key()), bytes(value, text, record.value()),
+                record.headers(), record.leaderEpoch());
+    }
+
+    private static byte[] bytes(Decoded decoded, Function<Decoded.Text, String> text, byte[] otherwise) {
+        return decoded instanceof Decoded.Text it ? text.apply(it).getBytes(StandardCharsets.UTF_8) : otherwise;
+    }
+
+    /// @param latest null to read only by the writer's schema
+    private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest,
+            FieldSelection wanted) {
+        lastSchema = null;
+        lastReaderSchema = null;
+        lastMessage = null;
+        if (bytes == null) return null;
+        if (!choice.followsSchemas()) return choice.read(bytes, meter);
+        ByteBuffer payload = ByteBuffer.wrap(bytes);
+        ByteBuffer header = part.inHeader(record.headers());
+        UUID guid = header == null ? null : SchemaMark.guid(header);
+        int id = guid != null ? SchemaMark.NONE : part.read(header == null ? payload : header, record.headers());
+        if (guid == null && id == SchemaMark.NONE) {
+            boolean isGuessedKey = part == SchemaMark.KEY && choice == ReadAs.AUTO;
+            return isGuessedKey ? PackedJson.recognizeKey(bytes, meter) : choice.read(bytes, meter);
+        }
+        // The rest of the header is the beginning of the payload: the indexes of a Protobuf message.
+        if (header != null && header.hasRemaining()) {
+            payload = ByteBuffer.allocate(header.remaining() + bytes.length).put(header).put(bytes).flip();
+        }
+        var named = new Named(record.topic(), part, id, guid);
+        Found found = find(named);
+        if (lastSchema == null) return found.failure;
+        try {
+            lastMessage = lastSchema.messageOf(payload);
+            ReadingPlan plan = plan(named, latest);
+            if (plan == null) return silence.failure;
+            var written = new Decoded.Text(plan.decode(payload, wanted), found.type, id, plan);
+            if (plan.reader() == null || !written.isStructure()) return written;
+            lastReaderSchema = plan.reader();
+            // The evolved value is a second tree and a second text.
+            if (meter != MemoryMeter.UNLIMITED) {
+                meter.need(2 * PlainJson.treeBytes(written.text().getBytes(StandardCharsets.UTF_8)));
+            }
+            written.evolve();
+            return written;
+        } catch (IllegalArgumentException e) {
+            return new Decoded.Undecodable("the data does not match schema " + named + ": " + e.getMessage());
+        }
+    }
+
+    /// Returns the plan for [#lastSchema], or null if the registry is unavailable, with the failure in `silence`.
+    private ReadingPlan plan(Named named, LatestSchemas latest) {
+        var key = new Planned(named, lastMessage, latest != null);
+        Reference<ReadingPlan> kept = plans.get(key);
+        ReadingPlan plan = kept == null ? null : kept.get();
+        if (plan != null || latest != null && silence != null && silence.isFailing()) return plan;
+        try {
+            ParsedSchema reader = latest == null ? null : latest.of(named.topic, named.id, named.guid, lastSchema);
+            plan = new ReadingPlan(lastSchema, reader, lastMessage, spelling, meter);
+            if (plans.size() == PLANS_MAX) plans.clear();
+            plans.put(key, new SoftReference<>(plan));
+        } catch (RegistryError e) {
+            silence = new Found(null, null, new Decoded.Unanswered(e), System.nanoTime());
+        }
+        return plan;
+    }
+
+    /// Looks up a schema in the cache or the registry, and sets [#lastSchema].
+    private Found find(Named named) {
+        Found found = schemas.get(named);
+        lastSchema = found == null || found.schema == null ? null : found.schema.get();
+        if (lastSchema != null || found != null && found.isFailing()) return found;
+        if (silence != null && silence.isFailing()) return silence;
+        try {
+            SchemaDefinition definition = named.guid == null ? registry.byId(named.id, named.part.subject(named.topic))
+                    : registry.byGuid(named.guid);
+            lastSchema = registry.parse(definition, SubjectNames.USUAL_CONTEXT);
+            found = new Found(new SoftReference<>(lastSchema), definition.type(), null, 0);
+        } catch (RegistryError e) {
+            boolean isOfSchema = e.status() == RegistryError.NO_PATH || e.code() == RegistryError.INVALID_SCHEMA;
+            found = new Found(null, null, isOfSchema ? new Decoded.Undecodable(e.getMessage())
+                    : new Decoded.Unanswered(e), System.nanoTime());
+            if (e.status() >= 500) silence = found;
+        }
+        schemas.put(named, found);
+        if (schemas.size() > SCHEMAS_MAX) schemas.pollFirstEntry();
+        return found;
+    }
+}

@@ -1,2 +1,0 @@
-/// Avro, JSON Schema and Protobuf. Only this package knows their libraries, which load with a first schema.
-package moldau.registry.format;

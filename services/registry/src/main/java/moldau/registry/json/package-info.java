@@ -1,2 +1,0 @@
-/// JSON as maps, lists, texts, numbers and booleans.
-package moldau.registry.json;

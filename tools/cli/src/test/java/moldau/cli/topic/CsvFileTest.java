@@ -1,0 +1,262 @@
+package moldau.cli.topic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import moldau.base.failure.Failure;
+import moldau.cli.json.CsvArguments;
+import moldau.cli.options.Grammar;
+import moldau.records.csv.CsvFile;
+import moldau.records.csv.CsvLine;
+import moldau.records.csv.CsvTimes;
+import moldau.records.json.PlainJson;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CsvFileTest {
+    private static final String CLEAN = """
+            name,zip,total,paid
+            "Müller, A.",10115,1234.5,true
+            "say ""hi""
+            twice",01067,-2.25,false
+            Zoë,20095,,true
+            """;
+    private static final String GERMAN = """
+            name;zip;total;paid
+            Müller, A.;10115;1.234,5;TRUE
+            "say ""hi""
+            twice";01067;-2,25;FALSE
+            Zoë;20095;#N/A;TRUE
+            """;
+    private static final List<String> RECORDS = List.of(
+            "{\"name\":\"Müller, A.\",\"zip\":\"10115\",\"total\":1234.5,\"paid\":true}",
+            "{\"name\":\"say \\\"hi\\\"\\ntwice\",\"zip\":\"01067\",\"total\":-2.25,\"paid\":false}",
+            "{\"name\":\"Zoë\",\"zip\":\"20095\",\"total\":null,\"paid\":true}");
+
+    @TempDir
+    Path directory;
+
+    private final List<String> notices = new ArrayList<>();
+
+    private List<String> read(byte[] bytes, String... options) throws IOException {
+        var words = new ArrayList<>(List.of(options));
+        words.add("--csv");
+        CsvFile file = CsvFile.open(Files.write(directory.resolve("file.csv"), bytes),
+                CsvArguments.csv(CsvArguments.addTo(new Grammar("test")).read(words)), Map.of(), notices::add);
+        var values = new ArrayList<String>();
+        if (file == null) return values;
+        file.forEach(entry -> values.add(entry.value() == null ? null : new String(entry.value(), UTF_8)));
+        return values;
+    }
+
+    private List<String> read(String text, String... options) throws IOException {
+        return read(text.getBytes(UTF_8), options);
+    }
+
+    private void assertRefused(String cause, byte[] bytes) {
+        String message = assertThrows(Failure.class, () -> read(bytes)).text();
+        assertTrue(message.contains(cause), message);
+    }
+
+    private void assertRefused(String cause, String text) {
+        assertRefused(cause, text.getBytes(UTF_8));
+    }
+
+    @Test
+    void filesAsPeopleSaveThemGiveTheSameRecords() throws IOException {
+        for (String each : List.of(CLEAN, GERMAN, GERMAN.replace(';', '\t'), "sep=;\n" + GERMAN,
+                CLEAN.replace("\n", "\r\n"), CLEAN.replace('\n', '\r'), CLEAN.strip(), "\n" + CLEAN + "\n,,,\n\n",
+                "Orders of March\n\n" + CLEAN, "Orders;;;\nExported:;today;;\n;;;\n" + GERMAN, "# a, b\n" + CLEAN,
+                CLEAN.replace(",1", " , 1"), CLEAN.replace("true\n", "true,\n"), CLEAN + "name,zip,total,paid\n",
+                CLEAN.replace("1234.5", "\"1,234.5\""), CLEAN.replace("-2.25", "(2.25)"),
+                GERMAN.replace("-2,25", "2,25-"), CLEAN.replace("1234.5", "１２３４．５"))) {
+            assertEquals(RECORDS, read(each), each);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void aByteOrderMarkNamesTheEncoding(String charset) throws IOException {
+        assertEquals(RECORDS, read(("\ufeff" + CLEAN).getBytes(charset)));
+        assertEquals(RECORDS, read(("\ufeff" + CLEAN).getBytes(charset), "--charset", "windows-1252"));
+        assertEquals(List.of(), notices);
+    }
+
+    @Test
+    void anEncodingWithoutAMarkIsNeverGuessed() throws IOException {
+        byte[] czech = "name\nAnn\nDvořák\n".getBytes("windows-1250");
+
+        assertRefused("line 3: the text is not valid UTF-8", czech);
+        assertEquals(List.of("{\"name\":\"Ann\"}", "{\"name\":\"Dvořák\"}"), read(czech, "--charset", "windows-1250"));
+        assertRefused("line 2: the text is not valid UTF-8", CLEAN.getBytes("windows-1252"));
+        assertEquals(RECORDS, read(CLEAN.getBytes("windows-1252"), "--charset", "windows-1252"));
+        assertRefused("line 1: there is a zero byte", CLEAN.getBytes("UTF-16LE"));
+        assertEquals(RECORDS, read(CLEAN.getBytes("UTF-16LE"), "--charset", "UTF-16LE"));
+    }
+
+    @Test
+    void invalidBytesBehindAMarkAreNotReplaced() throws IOException {
+        byte[] whole = "name\nAnn\nBob".getBytes("UTF-16");
+
+        assertRefused("line 3: the text is not valid UTF-16BE", Arrays.copyOf(whole, whole.length - 1));
+    }
+
+    @Test
+    void whatCannotBeKnownIsRefusedWithItsLine() {
+        assertRefused("line 2: '1.234' in column 'n' may have a decimal separator", "a;n\nx;1.234\n");
+        assertRefused("line 3: column 'n' has '2,5' with a decimal comma", "a;n\nx;1.5\ny;2,5\n");
+        assertRefused("line 3: the row has 3 cells", "a,b\nx,y\nx,y,z\nx,y\n");
+        assertRefused("line 3: the row has 1 cell", "a,b\nx,y\nx\n");
+        assertRefused("line 2: a quote", "a,b\nx,\"y\nx,y\n");
+        assertRefused("line 1: this row does not look like the column names", "x,1\ny,2\n");
+        assertRefused("two columns are called 'a'", "a,a\nx,y\n");
+        assertRefused("line 4: the last row begins with 'Total'", "a,n\nx,1\ny,2\nTotal,3\n");
+        assertRefused("line 2: the row has text where", "a,n\n,kg\nx,1\ny,2\n");
+        assertRefused("line 2: the row has text where", "a,n\n,-\nx,1\ny,2\n");
+    }
+
+    @Test
+    void aLastRowThatAddsUpTheOthersIsRefusedWhateverItsLabel() throws IOException {
+        String sales = "article;pieces;amount\nbike;1;1'200.50\nbell;2;30.25\n";
+        for (String label : List.of("", "Total CHF", "Ergebnis", "Gesamtergebnis", "Total général", "März Summe")) {
+            assertRefused("line 4: the last row", sales + label + ";;1'230.75\n");
+        }
+        assertRefused("line 4: the last row", "day;what;n\n1.3.2026;a;1,5\n2.3.2026;b;2\n;Total;3,5\n");
+
+        assertEquals(3, read(sales + ";;1'230.75\n", "--header-line", "1").size());
+        assertEquals(3, read(sales + "Total Recall;1;9.90\n").size());
+        assertEquals(3, read(sales + "lamp;3;9.90\n").size());
+        assertEquals(3, read(sales + ";1;9.90\n").size());
+        assertEquals(3, read("note,n\n,1\nx,2\n,3\n").size());
+    }
+
+    @Test
+    void joinedFilesWithOtherColumnsAreRefused() throws IOException {
+        String january = "article,net,gross\nbike,100,108\n";
+
+        assertRefused("line 3: the row seems to be another header", january + "article,gross,net\nbell,54,50\n");
+        assertRefused("line 3: the row seems to be another header", january + "\ufeffarticle,net,tax\nbell,50,4\n");
+        assertEquals(2, read(january + "article,1,2\n").size());
+        assertEquals(1, read("yes,no\nno,yes\n", "--header-line", "1").size());
+    }
+
+    @Test
+    void aColumnIsReadByItsOwnCellsAlone() throws IOException {
+        assertEquals(List.of("{\"address\":\"192.168.100.101\",\"seconds\":1.250}"),
+                read("address,seconds\n192.168.100.101,1.250\n"));
+        assertEquals(List.of("{\"grade\":\"1-\"}", "{\"grade\":\"2\"}"), read("grade\n1-\n2\n"));
+        assertRefused("'1.250' in column 'b' may have a decimal separator", "a,b\n1.000.000,1.250\n");
+        assertRefused("'1.250' in column 'b' may have a decimal separator", "a;b\n2,5;1.250\n");
+        assertRefused("'1,250' in column 'b' may have a decimal separator", "a;b\n2.5;1,250\n");
+    }
+
+    @Test
+    void optionsSettleWhatIsOpen() throws IOException {
+        assertEquals(List.of("{\"a\":\"x\",\"n\":1234}"), read("a;n\nx;1.234\n", "--decimal", "comma"));
+        assertEquals(List.of("{\"a\":\"x\",\"n\":\"1\"}"), read("x,1\n", "--columns", "a,n", "--text-columns", "n"));
+        assertEquals(List.of("{\"a\":\"x\",\"2026\":1}"), read("b,c\na,2026\nx,1\n", "--header-line", "2"));
+    }
+
+    @Test
+    void aColumnThatOneCellTurnsIntoTextIsReported() throws IOException {
+        assertEquals(List.of("{\"n\":\"1\"}", "{\"n\":\"2\"}", "{\"n\":\"three\"}"), read("n\n1\n2\nthree\n"));
+        assertEquals(List.of("column 'n' is read as text, because line 4 has 'three'"), notices);
+    }
+
+    @Test
+    void anotherProgramsColumnCalledValueDoesNotReplaceTheOtherColumns() throws IOException {
+        assertEquals(List.of("{\"_field\":\"load\",\"_value\":1.5,\"host\":\"a\"}"),
+                read("_field,_value,host\nload,1.5,a\n"));
+        assertEquals(List.of("plain"), read("_key,_value\nk,plain\n"));
+        assertEquals(List.of("plain"), read("id,_value\nk,plain\n", "--key-column", "id"));
+    }
+
+    @Test
+    void anExportedEmptyValueDoesNotBecomeATombstone() throws IOException {
+        assertEquals(Arrays.asList("", null, "{\"n\":1}"), read("_offset,_key,n,_value\n0,a,,\"\"\n1,b,,\n2,c,1,\n"));
+    }
+
+    @Test
+    void anExportedTextDoesNotComeBackAsANumberOrAsMissing() throws IOException {
+        for (String text : List.of("601 234 567", "1'000", "(5)", "5-", "1e+5", "1.2E+05", "１２", "−3", "N/A",
+                "NaN", "\\N")) {
+            assertEquals(List.of("{\"a\":3}", PlainJson.write(Map.of("a", text))),
+                    read("_offset,a\n0,3\n" + CsvLine.of(List.of(1, text)) + "\n"));
+        }
+    }
+
+    @Test
+    void aTitleThatFillsItsColumnsIsNotTakenForTheirNames() throws IOException {
+        String table = "Name,City\nAnn,Prague\nBob,Brno\n";
+        for (String title : List.of("Customers,March 2026\n", "Exported:,today\n", "Customers,Europe\n\n")) {
+            assertRefused("line 1: this row may be a title", title + table);
+        }
+        assertRefused("--header-line 2", "Customers,Europe\n" + table.replace("Name,City", "name,city"));
+        assertEquals(2, read(table).size());
+        assertEquals(3, read("User,Role\nann,admin\nbob,guest\neve,guest\n").size());
+    }
+
+    @Test
+    void aRowWithoutFieldsIsATombstoneOnlyIfTheFileOrTheUserSaysSo() throws IOException {
+        String result = "_offset,_key,n\n0,a,1\n1,b,\n";
+
+        assertRefused("line 3: the row has no fields", result);
+        assertEquals(Arrays.asList("{\"n\":1}", null), read(result, "--tombstone"));
+        assertEquals(Arrays.asList("{\"id\":1,\"n\":2}", null), read("id,n\n1,2\n1,\n", "-Z", "--key-column", "id"));
+    }
+
+    @Test
+    void anExportThatAnotherProgramHasSavedKeepsItsNumbers() throws IOException {
+        assertEquals(List.of("{\"n\":120.5}"), read("_offset,n\n0,1.205E+02\n"));
+        assertEquals(List.of("{\"n\":1}"), read("\"_offset\",\"n\",\"m\",\"_value\"\n\"0\",\"1\",\"\",\"\"\n"));
+    }
+
+    @Test
+    void anExportThatIsSavedWithSemicolonsKeepsTheListsThatNeedNoQuotes() throws IOException {
+        assertEquals(List.of("{\"a\":[1,2],\"n\":1.5}", "{\"a\":[],\"n\":2}", "{\"a\":{},\"n\":3}",
+                        "{\"a\":\"[1]\",\"n\":4}", "{\"a\":\"[draft]\",\"n\":5}"),
+                read("_offset;a;n\n0;[1,2];1,5\n1;[];2\n2;{};3\n3;'[1];4\n4;[draft];5\n"));
+    }
+
+    @Test
+    void aTimeThatItsZoneRepeatsIsReported() throws IOException {
+        read("at\n2026-10-25 01:30\n2026-10-25 02:30\n", "--time-column", "at", "--time-zone", "Europe/Prague");
+
+        assertTrue(notices.getFirst().startsWith("line 3 has a time that Europe/Prague repeats"), notices.toString());
+    }
+
+    @Test
+    void aRepeatedTimeIsToldApartByItsOwnOffsetOrTheNameOfItsZone() {
+        Map.of("25.10.2026 02:30 CEST", "00:30", "25.10.2026 02:30 CET", "01:30",
+                "25.10.2026 02:30+01:00 Europe/Prague", "01:30").forEach((cell, inUtc) -> {
+                    var words = List.of("--csv", "--time-column", "at", "--time-format", "dd.MM.yyyy HH:mm[XXX] z");
+                    CsvTimes times = CsvArguments.times(CsvArguments.addTo(new Grammar("test")).read(words));
+
+                    assertEquals(Instant.parse("2026-10-25T" + inUtc + ":00Z"),
+                            Instant.ofEpochMilli(times.timestampMs(2, "at", cell)), cell);
+                });
+    }
+
+    @Test
+    void theLineThatNamesTheSeparatorIsNoRowOfAFileWithoutAHeader() throws IOException {
+        assertEquals(List.of("{\"a\":1,\"b\":2}"), read("sep=;\n1;2\n", "--columns", "a,b"));
+    }
+
+    @Test
+    void aFileWithoutRowsHasNoRecords() throws IOException {
+        assertEquals(List.of(), read(""));
+        assertEquals(List.of(), read("a,b\n"));
+    }
+}
