@@ -34,13 +34,13 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-analytics</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-apply</artifactId></dependency>
     <!-- Built with the others, and not on the class path: it puts its jars into lib/s3. -->
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-s3</artifactId><scope>provided</scope></dependency>
     <!-- Only `moldau table` has it on its class path: it puts its jars into lib/tables. -->
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-tables</artifactId><scope>provided</scope></dependency>
     <!-- Only `moldau sql` and `moldau table` have it on their class paths: it is copied to lib/sql. -->
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

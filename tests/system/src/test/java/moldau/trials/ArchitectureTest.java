@@ -47,7 +47,8 @@ class ArchitectureTest {
 
     /// The benchmark's load generator speaks the protocol by itself, and so does the probe of an unknown listener.
     private static final DescribedPredicate<JavaClass> USERS_OF_THE_CLIENT = SERVICES
-            .or(resideInAnyPackage("moldau.cli..", "moldau.server..", "moldau.analytics..", "moldau.streams.."))
+            .or(resideInAnyPackage("moldau.cli..", "moldau.server..", "moldau.analytics..", "moldau.streams..",
+                    "moldau.apply.."))
             .and(not(resideInAPackage("moldau.cli.race.generator"))).and(not(simpleName("ListenerProbe")));
 
     /// The requests that the client's connections, producers and consumers build for themselves.
@@ -89,9 +90,11 @@ class ArchitectureTest {
                     "registry", "http", "balance", "status", "history", "backup", "console", "proxy")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("analytics", Set.of("base", "wire", "client", "streams", "http", "console")),
+            entry("apply", Set.of("base", "wire", "state", "broker", "client", "records", "registry", "status",
+                    "backup", "replay")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams", "replay", "console",
                     "records", "registry", "http", "balance", "status", "history", "backup", "server", "analytics",
-                    "broker", "tables"))));
+                    "broker", "tables", "apply"))));
 
     /// The field is not static, because it would fill the heap of all tests that run later in this process.
     private final JavaClasses classes = ArchConfiguration.withThreadLocalScope(configuration -> {
@@ -291,7 +294,8 @@ class ArchitectureTest {
 
     @Test
     void commandsAndServicesWaitInOneWay() {
-        noClasses().that(SERVICES.or(resideInAnyPackage("moldau.cli..", "moldau.server..", "moldau.analytics..")))
+        noClasses().that(SERVICES.or(resideInAnyPackage("moldau.cli..", "moldau.server..", "moldau.analytics..",
+                        "moldau.apply..")))
                 .and().resideOutsideOfPackage("moldau.cli.race..")
                 .and().haveNameNotMatching(".*\\.(" + String.join("|", PACED) + ")")
                 .should().accessTargetWhere(accessTo("java.lang.Thread", "sleep"))
@@ -333,7 +337,7 @@ class ArchitectureTest {
         return resideInAPackage("moldau..").and(not(SERVICES)).and(not(resideInAnyPackage(
                 "moldau.base.os..", "moldau.base.sim..", "moldau.base.backport..", "moldau.s3..", "moldau.client..",
                 "moldau.cli..", "moldau.streams..", "moldau.server..", "moldau.analytics..", "moldau.trials.command..",
-                "moldau.schema..", "moldau.test..")));
+                "moldau.schema..", "moldau.test..", "moldau.apply..")));
     }
 
     private static DescribedPredicate<JavaCall<?>> callTo(String owner, String... names) {

@@ -4,13 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.settings.Quantities;
 import moldau.base.sim.Decoder;
 import moldau.base.sim.Decoders;
-import moldau.cli.apply.ClusterFileFuzz;
 import moldau.cli.kafka.FilesFuzz;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Durations;
 import moldau.cli.topic.EventsFuzz;
 
 /// Every decoder of this module: command lines, the little languages in them, files to be dumped,
@@ -19,8 +18,7 @@ public final class Fuzzing {
     static final Decoders DECODERS = new Decoders()
             .add(Decoder.ofText("command-line", Fuzzing::commandLine, "-n 10 --set a=b --list x",
                     "--max=3 -- --list").checked())
-            .add(Decoder.ofText("duration", Durations::msOrNone, "500ms", "999999999999w").checked())
-            .add(ClusterFileFuzz.YAML)
+            .add(Decoder.ofText("duration", Quantities::msOrNone, "500ms", "999999999999w").checked())
             .add(EventsFuzz.SPAN)
             .add(EventsFuzz.FORMAT)
             .add(EventsFuzz.CUT)

@@ -8,8 +8,8 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import moldau.apply.AclRules;
 import moldau.base.failure.Exit;
-import moldau.cli.acl.Rules;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.server.Server;
 import moldau.state.cluster.Acl;
@@ -70,7 +70,7 @@ class HostAclsTest {
     @Test
     void anAclThatAnotherToolSpelledShortIsNotSaidToApplyAndCanBeRevoked() throws InterruptedException {
         try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            Rules.add(admin, List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
+            AclRules.add(admin, List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
                     "User:bob", "2001:db8::5", AclOperation.READ.code(), AclPermission.ALLOW.code())));
         }
         awaitListed("bob", 1);
@@ -87,7 +87,7 @@ class HostAclsTest {
         assertTrue(acl("explain " + pod + " read topic orders").err().contains("write User:" + pod));
         assertEquals("", acl("grant User:" + pod + " read topic orders").err());
         try (ClusterAdmin admin = ClusterAdmin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            Rules.add(admin, List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
+            AclRules.add(admin, List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
                     pod, Acl.ANY, AclOperation.READ.code(), AclPermission.DENY.code())));
         }
         awaitListed(pod, 2);

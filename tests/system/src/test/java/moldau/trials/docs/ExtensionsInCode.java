@@ -53,7 +53,7 @@ final class ExtensionsInCode {
 
     ExtensionsInCode scanRepository() throws IOException {
         for (String group : List.of("core/wire", "node", "services", "libraries/client", "libraries/streams",
-                "tools/cli")) {
+                "tools/apply", "tools/cli")) {
             try (Stream<Path> files = Files.walk(Page.ROOT.resolve(group))) {
                 for (Path file : files.toList()) {
                     String name = Page.ROOT.relativize(file).toString();

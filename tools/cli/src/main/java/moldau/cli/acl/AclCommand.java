@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import moldau.apply.AclRules;
 import moldau.base.Addresses;
 import moldau.base.Printable;
 import moldau.base.failure.Exit;
@@ -59,19 +60,19 @@ public final class AclCommand {
         if (given == null) return Exit.OK;
         String user = given.word("");
         return Session.run(terminal, given, null, cluster -> {
-            List<Acl> rules = Rules.find(cluster.admin(), Rules.ALL).stream()
+            List<Acl> rules = AclRules.find(cluster.admin(), AclRules.ALL).stream()
                     .filter(acl -> user.isEmpty() || PrincipalName.isMeant(acl.principal(), user)).toList();
             var table = new Table("WHO", "MAY", "WHAT", "NAME", "FROM");
             for (Acl each : rules) {
                 boolean denies = each.permissionType() == AclPermission.DENY.code();
-                String operation = Rules.word(AclOperation.of(each.operation()));
-                String type = Rules.word(ResourceType.of(each.resourceType()));
-                table.row(each.principal(), (denies ? "not " : "") + operation, type, Rules.name(each), each.host());
+                String operation = AclRules.word(AclOperation.of(each.operation()));
+                String type = AclRules.word(ResourceType.of(each.resourceType()));
+                table.row(each.principal(), (denies ? "not " : "") + operation, type, AclRules.name(each), each.host());
                 if (!given.has("-o")) continue;
                 terminal.out().println(new JsonObject().with("principal", each.principal())
                         .with("permission", denies ? "deny" : "allow").with("operation", operation)
                         .with("resource", type).with("name", each.resourceName())
-                        .with("pattern", Rules.word(PatternType.of(each.patternType())))
+                        .with("pattern", AclRules.word(PatternType.of(each.patternType())))
                         .with("host", each.host()));
             }
             if (!given.has("-o") && !rules.isEmpty()) table.print(terminal.out());
@@ -93,8 +94,8 @@ public final class AclCommand {
         List<Acl> rules = rules(given, host);
         return Session.run(terminal, given, null, cluster -> {
             checkCanMatch(terminal, cluster.admin(), rules.getFirst());
-            Rules.add(cluster.admin(), rules);
-            for (Acl each : rules) terminal.out().println(Rules.text(each));
+            AclRules.add(cluster.admin(), rules);
+            for (Acl each : rules) terminal.out().println(AclRules.text(each));
             return Exit.OK;
         });
     }
@@ -117,7 +118,7 @@ public final class AclCommand {
                 .flatMap(host -> rules(given, host).stream()).toList();
         return Session.run(terminal, given, null, cluster -> {
             var admin = cluster.admin();
-            int count = Rules.remove(admin, rules.stream().map(Rules::only).toList());
+            int count = AclRules.remove(admin, rules.stream().map(AclRules::only).toList());
             if (count == 0) {
                 throw Failure.of(Exit.NOT_FOUND, "", "no such ACL exists").hint("list them", "moldau acl ls");
             }
@@ -137,7 +138,7 @@ public final class AclCommand {
                 UserGroups.of(given.all("--member-of").stream().map(AclCommand::group).toList()));
         return Session.run(terminal, given, null, cluster -> {
             checkCanMatch(terminal, cluster.admin(), asked.getFirst());
-            var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin(), Rules.ALL)), Set.of(), false);
+            var authorizer = new Authorizer(Acls.of(AclRules.find(cluster.admin(), AclRules.ALL)), Set.of(), false);
             boolean mayAll = true;
             for (Acl each : asked) {
                 Verdict verdict = authorizer.decide(subject, AclOperation.of(each.operation()),
@@ -190,7 +191,7 @@ public final class AclCommand {
 
     private static String why(Verdict verdict) {
         return switch (verdict.reason()) {
-            case RULE -> Rules.text(verdict.acl());
+            case RULE -> AclRules.text(verdict.acl());
             case NO_RULE_FITS -> "no ACL allows it (unless super.users names the user)";
             case NO_RULE_AT_ALL -> "the resource has no ACL (denied unless super.users names the user, or"
                     + " allow.everyone.if.no.acl.found is true)";
@@ -202,12 +203,12 @@ public final class AclCommand {
     private static List<Acl> rules(Arguments given, String host) {
         List<String> words = given.words();
         int at = 1;
-        while (at < words.size() && Rules.resourceType(words.get(at)) == ResourceType.UNKNOWN) at++;
+        while (at < words.size() && AclRules.resourceType(words.get(at)) == ResourceType.UNKNOWN) at++;
         if (at < 2 || at >= words.size() || words.size() > at + 2) {
             throw given.grammar().misused(
                     "expected a user, operations and a resource, such as: alice read topic orders");
         }
-        ResourceType type = Rules.resourceType(words.get(at));
+        ResourceType type = AclRules.resourceType(words.get(at));
         if (!TYPES.contains(type)) {
             throw given.grammar().misused("this command does not manage ACLs of the resource type " + words.get(at));
         }
@@ -219,7 +220,7 @@ public final class AclCommand {
             name = ResourceType.CLUSTER_NAME;
         }
         if (name.isEmpty()) {
-            throw given.grammar().misused("the name of the " + Rules.word(type) + " is missing; '*' matches all");
+            throw given.grammar().misused("the name of the " + AclRules.word(type) + " is missing; '*' matches all");
         }
         boolean isPrefix = name.length() > 1 && name.endsWith("*");
         String plain = isPrefix ? name.substring(0, name.length() - 1) : name;
@@ -230,7 +231,7 @@ public final class AclCommand {
                 (denies ? AclPermission.DENY : AclPermission.ALLOW).code());
         var rules = new ArrayList<Acl>();
         for (String word : words.subList(1, at)) {
-            AclOperation operation = Rules.operation(word);
+            AclOperation operation = AclRules.operation(word);
             if (operation == AclOperation.UNKNOWN || operation == AclOperation.ANY) {
                 throw given.grammar().misused("'" + word + "' is not an ACL operation such as read, write, create,"
                         + " delete, alter, describe or all; `moldau acl grant --help` lists them");

@@ -1,2 +1,2 @@
-/// `moldau acl`, which lists, changes and explains ACLs. [Rules] sends the requests, also for `kafka-acls.sh`.
+/// `moldau acl`, which lists, changes and explains ACLs. `AclRules` sends the requests.
 package moldau.cli.acl;

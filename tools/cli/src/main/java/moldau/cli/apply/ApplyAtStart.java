@@ -3,6 +3,10 @@ package moldau.cli.apply;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import moldau.apply.ApplyRun;
+import moldau.apply.ClusterFile;
+import moldau.apply.ClusterRefusals;
+import moldau.apply.TargetCluster;
 import moldau.base.failure.Failure;
 import moldau.broker.api.StartupFile;
 import moldau.broker.config.GroupCoordinatorSettings;
@@ -29,7 +33,7 @@ public final class ApplyAtStart {
 
     /// Reads the file, so that a wrong one stops the node before it starts.
     public ApplyAtStart(Terminal terminal, String path) {
-        file = ClusterFile.read(terminal, path);
+        file = ClusterFile.read(path, terminal.in(), terminal.environment());
     }
 
     /// Call this as soon as the node is launched, before it has clients.
@@ -66,8 +70,8 @@ public final class ApplyAtStart {
     ///     only replica of the schemas.
     private void applyWithRetries(ClusterClients clients, int brokers, StartupFile state) {
         var registry = new RegistryClient(new LocalRegistry(new SchemaStore(clients::admin)));
-        var cluster = new TargetCluster(clients, registry, TargetCluster.once(LOG::warn));
         ClusterAdmin admin = clients.admin();
+        var cluster = new TargetCluster(admin, clients.settings(), registry, TargetCluster.once(LOG::warn));
         Wait forBrokers = admin.waiting().upTo(BROKERS_WAIT.toMillis()).every(FIRST_PAUSE_MS);
         Wait retries = admin.waiting().every(FIRST_PAUSE_MS).doublingTo(LONGEST_PAUSE_MS);
         while (true) {

@@ -10,6 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import moldau.apply.ApplyRun;
+import moldau.apply.ClusterFile;
+import moldau.apply.FileInputs;
+import moldau.apply.TargetCluster;
 import moldau.base.Printable;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
@@ -40,7 +44,8 @@ public final class ApplyCommand {
     }
 
     private static int apply(Terminal terminal, Arguments given) {
-        ClusterFile file = ClusterFile.read(terminal, given.onlyWord("a YAML file, or - for standard input"));
+        ClusterFile file = ClusterFile.read(given.onlyWord("a YAML file, or - for standard input"), terminal.in(),
+                terminal.environment());
         Set<ApplyRun.Choice> choices =
                 CHOICES.keySet().stream().filter(given::has).map(CHOICES::get).collect(Collectors.toSet());
         Consumer<String> out = line -> {
@@ -74,7 +79,8 @@ public final class ApplyCommand {
 
     private static int connect(Terminal terminal, Arguments given, Consumer<TargetCluster> work) {
         return Session.run(terminal, given, null, clients -> {
-            work.accept(new TargetCluster(clients, RegistryOption.open(terminal, given, clients),
+            work.accept(new TargetCluster(clients.admin(), clients.settings(),
+                    RegistryOption.open(terminal, given, clients),
                     TargetCluster.once(warning -> terminal.err().println("warning " + Printable.escape(warning)))));
             return Exit.OK;
         });

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.apply.AclRules;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.cli.acl.Rules;
 import moldau.client.Refused;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
@@ -88,7 +88,7 @@ final class ExtensionSurvey {
 
     private void groupAcls() {
         try {
-            Rules.find(admin, Rules.ALL).stream().filter(Acl::isForGroup).map(Acl::principal).distinct()
+            AclRules.find(admin, AclRules.ALL).stream().filter(Acl::isForGroup).map(Acl::principal).distinct()
                     .sorted().forEach(each -> uses.add(new Use(Extension.GROUP_ACLS, "principal", each, "")));
         } catch (Refused refused) {
             if (refused.code() == Errors.SECURITY_DISABLED) return;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import moldau.apply.AclRules;
 import moldau.base.Endpoint;
-import moldau.cli.acl.Rules;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.AclRow;
@@ -28,7 +28,7 @@ final class AclCheck {
     static List<CheckResult> of(Requests requests, Endpoint at, Map<String, String> settings) {
         List<Acl> all;
         try {
-            all = Rules.acls(
+            all = AclRules.acls(
                     requests.ask(at, requests.admin().acls().describeRequest(AclRow.ANY).map(AdminAcls::listed)));
         } catch (Refused | Unreachable e) {
             if (e instanceof Refused refused && refused.code() == Errors.SECURITY_DISABLED) return List.of();
@@ -49,7 +49,7 @@ final class AclCheck {
     /// Reports an ineffective deny ACL as a failure, because nobody would notice it otherwise. An ineffective allow ACL
     /// is only a warning, because its client gets authorization errors.
     private static CheckResult result(Acl acl, AclFlaws.Flaw flaw) {
-        var result = CheckResult.failed(STEP, Rules.text(acl) + ", but " + flaw.text() + ".",
+        var result = CheckResult.failed(STEP, AclRules.text(acl) + ", but " + flaw.text() + ".",
                 "Add the corrected ACL with `moldau acl grant`, and remove this one with `moldau acl revoke`.");
         return flaw.isCertain() && acl.permissionType() == AclPermission.DENY.code() ? result : result.asWarning();
     }

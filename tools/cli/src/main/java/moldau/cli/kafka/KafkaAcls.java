@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import moldau.apply.AclRules;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.cli.acl.Rules;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -191,7 +191,7 @@ final class KafkaAcls {
                 .distinct().forEach(flaw -> terminal.err().println("warning " + flaw.text()));
         var admin = cluster.admin();
         rules.forEach((resource, entries) -> {
-            List<Acl> there = Rules.find(admin, resource.any());
+            List<Acl> there = AclRules.find(admin, resource.any());
             var missing = new ArrayList<Entry>();
             for (Entry each : entries) {
                 if (!there.contains(resource.with(each))) missing.add(each);
@@ -199,7 +199,7 @@ final class KafkaAcls {
             }
             if (missing.isEmpty()) return;
             terminal.out().println("Adding ACLs for resource `" + resource + "`: \n " + lines(missing) + "\n");
-            Rules.add(admin, missing.stream().map(resource::with).toList());
+            AclRules.add(admin, missing.stream().map(resource::with).toList());
         });
     }
 
@@ -209,11 +209,11 @@ final class KafkaAcls {
             if (entries.isEmpty()) {
                 if (isConfirmed("Are you sure you want to delete all ACLs for resource filter `" + resource
                         + "`? (y/n)")) {
-                    Rules.remove(admin, List.of(resource.any()));
+                    AclRules.remove(admin, List.of(resource.any()));
                 }
             } else if (isConfirmed("Are you sure you want to remove ACLs: \n " + lines(entries)
                     + "\n from resource filter `" + resource + "`? (y/n)")) {
-                Rules.remove(admin, entries.stream().map(resource::only).toList());
+                AclRules.remove(admin, entries.stream().map(resource::only).toList());
             }
         });
     }
@@ -231,8 +231,8 @@ final class KafkaAcls {
         var admin = cluster.admin();
         Set<Resource> wanted = resources(false);
         var found = new LinkedHashSet<Acl>();
-        if (wanted.isEmpty()) found.addAll(Rules.find(admin, Rules.ALL));
-        for (Resource each : wanted) found.addAll(Rules.find(admin, each.any()));
+        if (wanted.isEmpty()) found.addAll(AclRules.find(admin, AclRules.ALL));
+        for (Resource each : wanted) found.addAll(AclRules.find(admin, each.any()));
         if (!given.has("--principal")) {
             print(found, null);
             return;
@@ -268,7 +268,7 @@ final class KafkaAcls {
         Set<Resource> resources = resources(true);
         if (!given.has("--producer") && !given.has("--consumer")) {
             Set<AclOperation> operations = new LinkedHashSet<>();
-            for (String each : given.all("--operation")) operations.add(Rules.operation(each));
+            for (String each : given.all("--operation")) operations.add(AclRules.operation(each));
             if (operations.isEmpty()) operations.add(AclOperation.ALL);
             for (Resource each : resources) rules.put(each, entries(operations));
         }

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import moldau.base.Printable;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.settings.Quantities;
 import moldau.broker.config.BrokerSettings;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
-import moldau.cli.quota.QuotaCommand;
 import moldau.cli.session.RegistryLogins;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
@@ -142,7 +142,7 @@ final class MirrorSetup {
         if (given.has("--failback")) fields.put(MirrorDefinition.FAILBACK, "true");
         if (given.has("--throttle")) {
             String text = given.get("--throttle", "");
-            long rate = text.equals("none") ? 0 : QuotaCommand.bytesPerSecond(text);
+            long rate = text.equals("none") ? 0 : (long) Quantities.bytesPerSecondOrNone(text);
             if (rate < 0) throw given.grammar().misused("--throttle takes a size such as 50MB, or none");
             fields.put(MirrorDefinition.THROTTLE, Long.toString(rate));
         }

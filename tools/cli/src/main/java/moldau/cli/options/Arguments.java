@@ -3,7 +3,7 @@ package moldau.cli.options;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.cli.terminal.Durations;
+import moldau.base.settings.Quantities;
 
 /// What stood on a command line.
 public final class Arguments {
@@ -87,7 +87,7 @@ public final class Arguments {
     /// @throws Failure with [Exit#USAGE] if it is none
     public long durationMs(String option) {
         String text = get(option, "");
-        long ms = Durations.msOrNone(text);
+        long ms = Quantities.msOrNone(text);
         if (ms < 0) throw grammar.misused("'" + text + "' is not a duration such as 30s, 5m, 12h or 7d");
         return ms;
     }

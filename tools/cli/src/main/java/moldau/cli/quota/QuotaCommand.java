@@ -39,17 +39,6 @@ public final class QuotaCommand {
         };
     }
 
-    /// Reads a rate as quotas are written, such as `10MB`.
-    ///
-    /// @return -1 if `text` is no such rate
-    public static long bytesPerSecond(String text) {
-        try {
-            return (long) QuotaOption.CONSUME.read(text);
-        } catch (Failure _) {
-            return -1;
-        }
-    }
-
     private static int list(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau quota ls [-o json]")
                 .choice("-o,--output", "json", "print one line of JSON for each entry"), words);

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.failure.Failure;
+import moldau.base.settings.Quantities;
 
 /// The five quota types, each with its command-line option and its Kafka config key.
 enum QuotaOption {
@@ -18,7 +19,6 @@ enum QuotaOption {
             "new connections per second per broker from an IP address (connection_creation_rate)");
 
     private static final Pattern NUMBER = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)%?");
-    private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,18}(?:\\.\\d{1,9})?) ?(?:([kmg])(i)?)?b?(?:/s)?");
     private static final String STEPS = "kMG";
 
     final String key;
@@ -47,12 +47,9 @@ enum QuotaOption {
     ///
     /// @throws Failure if the text is not a valid positive amount
     double read(String text) {
-        Matcher parts = (isBytes() ? SIZE : NUMBER).matcher(text);
-        double value = !parts.matches() || text.endsWith("%") && this != TIME ? 0 : Double.parseDouble(parts.group(1));
-        if (value > 0 && isBytes()) {
-            int step = parts.group(2) == null ? 0 : "kmg".indexOf(parts.group(2).toLowerCase(Locale.ROOT)) + 1;
-            value = Math.rint(value * Math.pow(parts.group(3) == null ? 1_000 : 1_024, step));
-        }
+        Matcher number = NUMBER.matcher(text);
+        double value = isBytes() ? Quantities.bytesPerSecondOrNone(text)
+                : !number.matches() || text.endsWith("%") && this != TIME ? 0 : Double.parseDouble(number.group(1));
         if (value > 0 && (this != CONNECTIONS || value == Math.rint(value))) return value;
         throw Failure.usage(option() + " takes " + (isBytes() ? "a size such as 10MB"
                 : this == CONNECTIONS ? "a whole number" : "a number") + " above 0, not '" + text + "'")

@@ -6,17 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Stream;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Terminal;
+import moldau.records.format.SchemaFile;
 import moldau.records.format.SchemaType;
-import moldau.records.json.PlainJson;
 import moldau.records.subject.SchemaDefinition;
 import moldau.registry.rule.Candidate;
 
@@ -36,7 +33,8 @@ public final class SchemaSource {
     /// @param file a path, or `-` for standard input
     static SchemaDefinition read(Terminal terminal, Arguments given, String file) {
         String text = text(terminal, file);
-        SchemaType type = given.has("--type") ? SchemaType.named(given.get("--type", "")) : typeOf(file, text);
+        SchemaType type = given.has("--type") ? SchemaType.named(given.get("--type", ""))
+                : SchemaFile.typeOf(file, text);
         List<SchemaDefinition.Use> references =
                 given.all("--ref").stream().map(each -> reference(given, each)).toList();
         return new SchemaDefinition(type.name(), text, references, null, null);
@@ -46,51 +44,22 @@ public final class SchemaSource {
     public static String text(Terminal terminal, String file) {
         // Normalize the line endings, so that a checkout on Windows gives the same schema.
         String text = read(terminal, file).replaceAll("\r\n?", "\n");
-        if (text.isBlank()) throw misfit(file + " is empty");
+        if (text.isBlank()) throw SchemaFile.misfit(file + " is empty");
         return text;
     }
 
     private static String read(Terminal terminal, String file) {
         try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(Path.of(file))) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) throw misfit(file + " is larger than " + (BYTES_MAX >> 20) + " MB");
+            if (bytes.length > BYTES_MAX) {
+                throw SchemaFile.misfit(file + " is larger than " + (BYTES_MAX >> 20) + " MB");
+            }
             return Utf8Text.of(bytes);
         } catch (NoSuchFileException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
         }
-    }
-
-    /// Detects a schema's type from its file's name or its text.
-    public static SchemaType typeOf(String file, String text) {
-        String name = file.toLowerCase(Locale.ROOT);
-        if (name.endsWith(".avsc")) return SchemaType.AVRO;
-        if (name.endsWith(".proto")) return SchemaType.PROTOBUF;
-        Object json;
-        try {
-            json = PlainJson.readCommented(text);
-        } catch (IllegalArgumentException e) {
-            if (name.endsWith(".json") || text.stripLeading().startsWith("{")) throw misfit(file + ": "
-                    + e.getMessage());
-            return SchemaType.PROTOBUF;
-        }
-        if (json instanceof List || json instanceof String) return SchemaType.AVRO;
-        if (json instanceof Map<?, ?> map) {
-            if (Stream.of("fields", "symbols", "size").anyMatch(map::containsKey)) return SchemaType.AVRO;
-            if (Stream.of("$schema", "$id", "$ref", "properties", "oneOf", "anyOf", "allOf").anyMatch(map::containsKey)
-                    || "object".equals(map.get("type"))) {
-                return SchemaType.JSON;
-            }
-            if (map.get("schema") instanceof String) {
-                throw misfit(file + " is a request or response of the registry API, not a schema")
-                        .hint("extract the schema",
-                        "jq -r .schema");
-            }
-        }
-        throw Failure.usage(file + " has no recognizable schema type")
-                .hint("show it in the file", "an Avro record has \"fields\", and a JSON Schema has \"$schema\"")
-                .hint("or, for moldau schema, name the type", "--type avro, or --type json");
     }
 
     private static SchemaDefinition.Use reference(Arguments given, String text) {
@@ -103,9 +72,5 @@ public final class SchemaSource {
         int at = subject.matches(".+@\\d{1,9}") ? subject.lastIndexOf('@') : -1;
         return new SchemaDefinition.Use(text.substring(0, equals), at < 0 ? subject : subject.substring(0, at),
                 at < 0 ? Candidate.NEXT : Integer.parseInt(subject.substring(at + 1)));
-    }
-
-    private static Failure misfit(String message) {
-        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", message);
     }
 }

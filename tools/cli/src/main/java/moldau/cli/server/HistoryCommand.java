@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 import moldau.base.Amounts;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.settings.Quantities;
 import moldau.cli.local.LocalCluster;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
@@ -101,7 +101,7 @@ public final class HistoryCommand {
     /// Parses a time such as `03:00`, `-8h` or `2026-11-01T03:00` into epoch milliseconds; negative if it is invalid.
     static long time(String text, long nowMs, ZoneId zone) {
         if (text.startsWith("-")) {
-            long agoMs = Durations.msOrNone(text.substring(1));
+            long agoMs = Quantities.msOrNone(text.substring(1));
             return agoMs < 0 ? -1 : nowMs - agoMs;
         }
         try {

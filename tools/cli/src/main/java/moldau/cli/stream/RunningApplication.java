@@ -18,6 +18,7 @@ import moldau.client.engine.admin.GroupConversion;
 import moldau.client.engine.admin.GroupDescription;
 import moldau.client.engine.admin.Participants;
 import moldau.client.engine.admin.RunningStreamsGroup;
+import moldau.status.StreamsTopics;
 import moldau.streams.engine.group.GroupInstances;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeGroupsResponse;
@@ -73,7 +74,7 @@ record RunningApplication(GroupDescription group, GroupInstances census, SortedS
         var classic = bulk.describeClassic(byProtocol.get(false), false).await().allExcept(Errors.GROUP_ID_NOT_FOUND);
         var found = new ArrayList<RunningApplication>();
         for (String id : ids) {
-            SortedSet<String> own = InternalTopics.of(id, groups.keySet(), topics);
+            SortedSet<String> own = StreamsTopics.of(id, groups.keySet(), topics);
             try {
                 if (streams.containsKey(id)) found.add(of(streams.get(id).value(), own));
                 if (classic.containsKey(id)) of(classic.get(id).value(), own).ifPresent(found::add);
@@ -110,7 +111,7 @@ record RunningApplication(GroupDescription group, GroupInstances census, SortedS
     SortedSet<String> stores() {
         SortedSet<String> stores = new TreeSet<>();
         for (String each : topics) {
-            if (each.endsWith(InternalTopics.CHANGELOG)) stores.add(withoutId(each, InternalTopics.CHANGELOG));
+            if (each.endsWith(StreamsTopics.CHANGELOG)) stores.add(withoutId(each, StreamsTopics.CHANGELOG));
         }
         return stores;
     }
@@ -118,7 +119,7 @@ record RunningApplication(GroupDescription group, GroupInstances census, SortedS
     /// Returns the repartition and foreign-key join topics, without the application id prefix.
     SortedSet<String> between() {
         SortedSet<String> between = new TreeSet<>();
-        for (String each : topics) if (!each.endsWith(InternalTopics.CHANGELOG)) between.add(withoutId(each, ""));
+        for (String each : topics) if (!each.endsWith(StreamsTopics.CHANGELOG)) between.add(withoutId(each, ""));
         return between;
     }
 

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.status.StreamsTopics;
 
 /// A topology as `Topology.describe()` prints it, of our library or of Kafka Streams.
 record TopologyText(List<Part> parts) {
@@ -98,7 +99,7 @@ record TopologyText(List<Part> parts) {
         for (Part each : parts) {
             for (Node node : each.nodes().values()) {
                 if (node.kind() != Kind.SINK) continue;
-                for (String topic : node.names()) if (InternalTopics.isInternal(topic)) between.add(topic);
+                for (String topic : node.names()) if (StreamsTopics.isInternal(topic)) between.add(topic);
             }
         }
         return between;

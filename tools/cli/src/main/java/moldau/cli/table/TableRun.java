@@ -21,6 +21,7 @@ import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.http.HttpListener;
+import moldau.records.format.SchemaFile;
 import moldau.records.format.SchemaType;
 import moldau.records.value.ReadAs;
 import moldau.registry.rest.RegistryClient;
@@ -108,7 +109,7 @@ final class TableRun {
         var format = new RecordFormat(key, value, null, null, "");
         if (file == null) return format;
         String text = SchemaSource.text(terminal, file);
-        SchemaType type = SchemaSource.typeOf(file, text);
+        SchemaType type = SchemaFile.typeOf(file, text);
         try {
             return format.withSchema(type, text);
         } catch (IllegalArgumentException e) {

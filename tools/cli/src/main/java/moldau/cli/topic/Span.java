@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.settings.Quantities;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
 import moldau.client.Refused;
@@ -91,7 +91,7 @@ public record Span(Point from, Point to) {
     /// A time as people type it: a date, a date and time, milliseconds since 1970, or `-2h`.
     public static long time(String text, long nowMs) {
         if (text.startsWith("-")) {
-            long ms = Durations.msOrNone(text.substring(1));
+            long ms = Quantities.msOrNone(text.substring(1));
             if (ms < 0) throw new NumberFormatException(text);
             return nowMs - ms;
         }

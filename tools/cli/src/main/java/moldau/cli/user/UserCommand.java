@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import moldau.apply.AclRules;
 import moldau.base.Endpoint;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.base.settings.Secret;
-import moldau.cli.acl.Rules;
 import moldau.cli.local.ClientFiles;
 import moldau.cli.local.NewUser;
 import moldau.cli.local.SecretFile;
@@ -64,7 +64,7 @@ public final class UserCommand {
             if (!user.exists() && given.has(KEEP_ACLS)) user.adoptAcls(user.allowAcls());
             if (!user.exists() && given.has(DELETE_ACLS)) user.deleteAcls(user.allowAcls());
             // These are asked first, because the password may be the one that this command has logged in with.
-            boolean needsAcls = Rules.areObeyed(cluster.admin());
+            boolean needsAcls = AclRules.areObeyed(cluster.admin());
             List<String> brokers = !given.has("--out") ? List.of() : cluster.admin().nodes().metadata().brokers()
                     .stream().map(each -> new Endpoint(each.host(), each.port()).toString()).toList();
             user.setPassword(new Secret(password), true);

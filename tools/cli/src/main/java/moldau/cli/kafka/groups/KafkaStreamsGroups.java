@@ -15,7 +15,6 @@ import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
-import moldau.cli.stream.InternalTopics;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -24,6 +23,7 @@ import moldau.client.engine.admin.AdminGroups;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
 import moldau.client.engine.admin.RunningStreamsGroup;
+import moldau.status.StreamsTopics;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 
@@ -157,7 +157,7 @@ public final class KafkaStreamsGroups {
             for (var topic : each.stateChangelogTopics()) named.add(topic.name());
         }
         named.removeAll(sources);
-        return InternalTopics.of(group.group().groupId(), List.of(), named);
+        return StreamsTopics.of(group.group().groupId(), List.of(), named);
     }
 
     /// Describes the groups only if the options ask for a deletion of topics.

@@ -12,7 +12,6 @@ import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
-import moldau.cli.stream.InternalTopics;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -20,6 +19,7 @@ import moldau.client.Unreachable;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.GroupDescription;
+import moldau.status.StreamsTopics;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -108,7 +108,7 @@ public final class KafkaStreamsReset {
 
     /// Returns the internal topics to delete. It is called before any change, so that a wrong name changes nothing.
     private SortedSet<String> internal(List<String> topics) {
-        SortedSet<String> internal = InternalTopics.of(id,
+        SortedSet<String> internal = StreamsTopics.of(id,
                 admin.groups().list(List.of(), List.of()).stream().map(ListGroupsResponse.Group::groupId).toList(),
                         topics);
         internal.removeAll(listed("--input-topics"));
