@@ -70,7 +70,8 @@ public record Printable(String text) {
         }
     }
 
-    private static boolean isVisible(int point) {
+    /// Whether a code point leaves a mark on a screen. No kind of space does.
+    public static boolean isVisible(int point) {
         return switch (Character.getType(point)) {
             case Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.PRIVATE_USE,
                 Character.UNASSIGNED, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR,

@@ -17,11 +17,11 @@ import moldau.records.subject.SchemaDefinition;
 /// @param isUnchecked whether it may break the subject's compatibility level
 record DeclaredSchema(YamlValue at, SchemaDefinition definition, boolean isUnchecked) {
     private static final String FILE = "file";
-    private static final String SCHEMA = "schema";
+    static final String SCHEMA = "schema";
     private static final String TYPE = "type";
     private static final String REFERENCES = "references";
-    private static final String METADATA = "metadata";
-    private static final String RULES = "rules";
+    static final String METADATA = "metadata";
+    static final String RULES = "rules";
     private static final String UNCHECKED = "unchecked";
 
     static DeclaredSchema read(YamlValue at, FileInputs inputs) {

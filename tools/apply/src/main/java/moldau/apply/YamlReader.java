@@ -4,11 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import moldau.base.Printable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -23,15 +27,20 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 /// Turns YAML into [YamlValue]s. The library only parses: it creates no objects, and guesses no types.
 final class YamlReader {
     private static final String MERGE = "<<";
-    private static final int NO_BREAK_SPACE = 0xA0;
+    /// The values of these keys are documents in other languages, and no names.
+    private static final Set<String> DOCUMENTS =
+            Set.of(DeclaredSchema.SCHEMA, DeclaredSchema.METADATA, DeclaredSchema.RULES);
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final Set<Tag> TAGS =
             Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.SEQ, Tag.MAP);
 
     /// Aliases share their anchor's content, so a small file cannot expand into a huge tree.
     private final Map<Node, Object> contents = new IdentityHashMap<>();
+    private final String source;
 
-    private YamlReader() {}
+    private YamlReader(String source) {
+        this.source = source;
+    }
 
     /// @throws FileProblem if the text is not one YAML document
     static YamlValue read(String text) {
@@ -40,7 +49,7 @@ final class YamlReader {
         try {
             var documents = new ArrayList<YamlValue>();
             for (Node each : new Compose(settings).composeAllFromString(text)) {
-                documents.add(new YamlReader().value("the file", line(each), each));
+                documents.add(new YamlReader(text).value("the file", line(each), each));
             }
             documents.removeIf(YamlValue::isBlank);
             if (documents.isEmpty()) throw new FileProblem(1, "the file is empty", null);
@@ -65,15 +74,42 @@ final class YamlReader {
         String where = e.getContextMark().map(it -> " (" + context + " from line " + (it.getLine() + 1) + ")")
                 .orElse("");
         String hint = (context + e.getProblem()).contains("alias") ? "; a text that begins with * needs quotes" : "";
-        if (text.indexOf(NO_BREAK_SPACE) >= 0) {
-            hint += "; line " + firstLineWith(text, NO_BREAK_SPACE) + " has a no-break space (U+00A0)";
-        }
+        int invisible = firstInvisible(text);
+        if (invisible >= 0) hint += "; line " + firstLineWith(text, invisible) + " has " + named(invisible);
         return new FileProblem(e.getProblemMark().map(it -> it.getLine() + 1).orElse(1),
                 "invalid YAML: " + e.getProblem() + where + hint, null);
     }
 
     private static int firstLineWith(String text, int character) {
         return (int) text.codePoints().takeWhile(each -> each != character).filter(each -> each == '\n').count() + 1;
+    }
+
+    /// Returns the first character that a reader would overlook or take for a space, or -1 if there is none.
+    static int firstInvisible(String text) {
+        return text.codePoints().filter(each -> each != ' ' && each != '\n' && !Printable.isVisible(each)).findFirst()
+                .orElse(-1);
+    }
+
+    private static String named(int character) {
+        String name = Objects.toString(Character.getName(character), "unassigned").toLowerCase(Locale.ROOT);
+        return "the invisible character U+%04X (%s)".formatted(character, name);
+    }
+
+    /// Text that was copied from a web page or a chat brings invisible characters. A quota or an ACL for a name with
+    /// one would apply to nobody, so only an escape can put one there.
+    private String visible(ScalarNode node) {
+        int invisible = firstInvisible(node.getValue());
+        if (invisible >= 0 && node.getScalarStyle() == ScalarStyle.DOUBLE_QUOTED) {
+            invisible = firstInvisible(source.substring(position(node.getStartMark().orElseThrow()),
+                    position(node.getEndMark().orElseThrow())));
+        }
+        if (invisible < 0) return node.getValue();
+        throw new FileProblem(line(node), "a name or value has " + named(invisible)
+                + ": type it anew, or if it is meant, write it as an escape in double quotes", null);
+    }
+
+    private int position(Mark mark) {
+        return source.offsetByCodePoints(0, mark.getIndex());
     }
 
     static boolean fitsRequest(String text) {
@@ -91,7 +127,8 @@ final class YamlReader {
 
     private Object content(String name, Node node) {
         return switch (node) {
-            case ScalarNode it -> it.isPlain() && NULLS.contains(it.getValue()) ? null : it.getValue();
+            case ScalarNode it when it.isPlain() && NULLS.contains(it.getValue()) -> null;
+            case ScalarNode it -> DOCUMENTS.contains(name) ? it.getValue() : visible(it);
             case SequenceNode it ->
                     new YamlValue.Items(it.getValue().stream().map(each -> value(name, line(each), each)).toList());
             case MappingNode it -> entries(it);
@@ -108,7 +145,7 @@ final class YamlReader {
                     || !fitsRequest(key.getValue())) {
                 throw new FileProblem(line, "a key must be a text of 1 to " + Short.MAX_VALUE + " bytes", null);
             }
-            YamlValue value = value(key.getValue(), line, each.getValueNode());
+            YamlValue value = value(visible(key), line, each.getValueNode());
             if (key.isPlain() && key.getValue().equals(MERGE)) {
                 merged.addAll(value.oneOrMore());
             } else if (entries.putIfAbsent(key.getValue(), value) instanceof YamlValue first) {

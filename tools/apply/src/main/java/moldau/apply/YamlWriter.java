@@ -29,9 +29,16 @@ final class YamlWriter {
     private YamlWriter() {}
 
     static String write(Map<String, ?> document) {
+        String text = write(document, true);
+        // The reader takes invisible characters only as escapes. The library escapes all beyond ASCII, or hardly any.
+        return YamlReader.firstInvisible(text) < 0 ? text : write(document, false);
+    }
+
+    private static String write(Map<String, ?> document, boolean isUnicode) {
         var text = new Text();
         new Dump(DumpSettings.builder().setSchema(new FailsafeSchema()).setSplitLines(false).setIndicatorIndent(2)
-                .setIndentWithIndicator(true).setMaxSimpleKeyLength(1_000).build()).dumpNode(node(document), text);
+                .setIndentWithIndicator(true).setMaxSimpleKeyLength(1_000).setUseUnicodeEncoding(isUnicode).build())
+                .dumpNode(node(document), text);
         return text.toString();
     }
 

@@ -26,7 +26,14 @@ class ClusterFileTest {
             topics:|\ta: => 2 => invalid YAML
             topics:|  a:|    partitions: 1|   replicas: 1 => 4 => invalid YAML
             topics:|  a:|  b\1: => 3 => U+0001
-            topics:|  a:|    partitions:\u00a01|    replicas: 1 => 4 => line 3 has a no-break space
+            topics:|  a:|    partitions:\u00a01|    replicas: 1 => 4 => line 3 has the invisible character U+00A0
+            topics:|  a:|    partitions:\u00a01 => 3 => U+00A0 (no-break space)
+            quotas:|- client-id: a\u00a0|  request_percentage: 1 => 2 => U+00A0 (no-break space)
+            quotas:|- {user: "😀"}|- {user: "a\u200b"} => 3 => U+200B (zero width space)
+            groups:|  '\u200ea': => 2 => U+200E (left-to-right mark)
+            acls:|- {principal: a, deny: all, topic: 'a\u202f*'} => 2 => U+202F
+            owns: {prefixes: [a, b\u00ad]} => 1 => U+00AD (soft hyphen)
+            schemas:|  subjects:|    a\u3000b: => 3 => U+3000
             topics: &t|  a: *t => 1 => alias of itself
             topics:|  - a => 1 => not a list
             topics:|  a b: => 2 => only ASCII
@@ -73,10 +80,15 @@ class ClusterFileTest {
     void everyTextComesBackAsItWasWritten() {
         for (String text : List.of("no", "010", "1e3", "null", "~", "*", "<<", "a: b", "a:", "a,b", " a ", "a #b", "'",
                 "Zoë 😀", "a\r\nb", "  a\n\nb \n\n", "a\n\n", "\n", " a\nb\n", "a\n\tb", "a\u2028b", "\u0085", "${A}",
-                "x".repeat(2_000))) {
+                "a\u00a0", "😀\u200bë", "a\n\u00adb", "a\tb", "x".repeat(2_000))) {
             String yaml = YamlWriter.write(Map.of(text, List.of(Map.of("value", text))));
             assertEquals(text, YamlReader.read(yaml).get(text).items().getFirst().get("value").text(), yaml);
         }
+    }
+
+    @Test
+    void aSchemaMayHaveInvisibleCharacters() {
+        assertEquals("10\u00a0kg", YamlReader.read("schema: 10\u00a0kg").get("schema").text());
     }
 
     @Test
