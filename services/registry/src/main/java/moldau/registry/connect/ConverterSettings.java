@@ -6,8 +6,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import moldau.base.Printable;
 import moldau.base.Web;
 import moldau.base.http.RouteOptions;
 import moldau.base.os.OsWeb;
@@ -20,13 +23,16 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.CaseInsensitiveValidString;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 
-/// The settings of a converter, under the names that Confluent's converters have. Any other setting gets a warning.
+/// The settings of a converter, under the names that Confluent's converters have.
 final class ConverterSettings {
     static final String USE_LATEST = "use.latest.version";
     static final String AUTO_REGISTER = "auto.register.schemas";
     static final String SCRUB = "scrub.invalid.names";
+    static final String IGNORE_UNDECLARED = "ignore.undeclared.fields";
+    static final String ALLOW_CHANGED_KEYS = "allow.changed.keys";
     private static final String URL = "schema.registry.url";
     private static final String USE_ID = "use.schema.id";
     private static final String NORMALIZE = "normalize.schemas";
@@ -62,24 +68,53 @@ final class ConverterSettings {
             .define(OPTIONAL_KEYS, Type.BOOLEAN, false, Importance.LOW, "Whether optional keys make an Avro map.")
             .define(DECIMALS, Type.STRING, "", CaseInsensitiveValidString.in("", BASE64, "NUMERIC"), Importance.LOW,
                     "How a source writes Connect's decimals in JSON.")
-            .define(CUT_TIMES, Type.BOOLEAN, false, Importance.LOW, "Whether a sink gets finer times as times.");
+            .define(CUT_TIMES, Type.BOOLEAN, false, Importance.LOW, "Whether a sink gets finer times as times.")
+            .define(IGNORE_UNDECLARED, Type.BOOLEAN, false, Importance.LOW, "Whether a sink may lose fields.")
+            .define(ALLOW_CHANGED_KEYS, Type.BOOLEAN, false, Importance.LOW, "Whether keys may get other bytes.");
     /// Further settings, with the values that are honoured or say what the converter does anyway.
     private static final Map<String, String> HONOURED_VALUES = Map.of(
             "converter.type", ".*",
             "schemas.enable", ".*",
+            KeptNulls.REPLACE, "(?i)false",
             "basic.auth.credentials.source", "URL|USER_INFO",
-            "bearer.auth.credentials.source", "STATIC_TOKEN",
-            "key" + STRATEGY, Pattern.quote(STRATEGIES) + "(Topic|Record|TopicRecord)NameStrategy",
-            "value" + STRATEGY, Pattern.quote(STRATEGIES) + "(Topic|Record|TopicRecord)NameStrategy");
+            "bearer.auth.credentials.source", "STATIC_TOKEN");
+    /// The settings that decide what Confluent's converters write, each with the values that say what this one writes.
+    private static final Map<String, String> WRITING = Map.of(
+            "rule\\.(executors|actions).*|use\\.latest\\.with\\.metadata|use\\.schema\\.guid", "",
+            "(key|value)\\.subject\\.name\\.strategy",
+            Pattern.quote(STRATEGIES) + "(Topic|Record|TopicRecord)NameStrategy",
+            "context\\.name\\.strategy", ".*\\.NullContextNameStrategy",
+            "(key|value)\\.schema\\.id\\.serializer", ".*\\.PrefixSchemaIdSerializer",
+            "enhanced\\..*\\.schema\\.support|generalized\\.sum\\.type\\.support|discard\\.type\\.doc\\.default"
+                    + "|int\\.for\\.enums|(optional|wrapper)\\.for\\.nullables|generate\\.struct\\.for\\.nulls"
+                    + "|flatten\\.unions|json\\.indent\\.output|propagate\\.schema\\.tags", "(?i)false",
+            "flatten\\.singleton\\.unions|wrapper\\.for\\.raw\\.primitives|optional\\.for\\.proto2"
+                    + "|generate\\.index\\.for\\.unions|object\\.additional\\.properties", "(?i)true");
 
     final SchemaMark part;
     private final AbstractConfig values;
     private final String strategy;
 
+    /// @throws ConnectException if a setting asks for other records than the converter writes
     ConverterSettings(Map<String, ?> given, boolean isKey) {
         values = new AbstractConfig(DEFINED, given, false);
         part = isKey ? SchemaMark.KEY : SchemaMark.VALUE;
         strategy = String.valueOf(given.get((isKey ? "key" : "value") + STRATEGY)).strip();
+        List<String> refused = given.keySet().stream().filter(name -> valuesForWriting(name)
+                .anyMatch(each -> !Objects.toString(given.get(name), "").strip().matches("|" + each)))
+                .map(this::fullName).sorted().toList();
+        if (refused.isEmpty()) return;
+        throw new ConnectException("The registry's converter cannot write what these settings ask for: "
+                + Printable.escapeMessage(String.join(", ", refused)) + ". Remove them, or use Confluent's converter");
+    }
+
+    private static Stream<String> valuesForWriting(String name) {
+        return WRITING.keySet().stream().filter(name::matches).map(WRITING::get);
+    }
+
+    /// The name of a setting in a connector's file.
+    String fullName(String name) {
+        return part + ".converter." + name;
     }
 
     /// The names of the settings that have no effect. Their values may be secrets.
@@ -89,8 +124,8 @@ final class ConverterSettings {
     }
 
     private boolean isHonoured(String name, Object value) {
-        if (name.equals(USER_INFO) || name.equals(TOKEN) || isOfRoute(name)) return !secret(URL).isEmpty();
-        return DEFINED.names().contains(name)
+        if (name.equals(USER_INFO) || name.equals(TOKEN) || isOfRoute(name)) return !usesOwnRegistry();
+        return DEFINED.names().contains(name) || valuesForWriting(name).findAny().isPresent()
                 || HONOURED_VALUES.containsKey(name) && value.toString().strip().matches(HONOURED_VALUES.get(name));
     }
 
@@ -102,9 +137,13 @@ final class ConverterSettings {
         return values.getPassword(name).value();
     }
 
+    boolean usesOwnRegistry() {
+        return secret(URL).isEmpty();
+    }
+
     /// The registry of the settings. Of several URLs, the first that responds is used.
     Registry registry() {
-        if (secret(URL).isEmpty()) return WorkersCluster.registry();
+        if (usesOwnRegistry()) return WorkersCluster.registry();
         Web.Route route = route();
         List<RemoteRegistry> all = Arrays.stream(secret(URL).split(",\\s*(?=https?://)"))
                 .map(url -> remote(url, route)).toList();
@@ -186,7 +225,19 @@ final class ConverterSettings {
         return format.isEmpty() ? part == SchemaMark.KEY && keys.hasBase64() : format.equalsIgnoreCase(BASE64);
     }
 
+    boolean choosesDecimals() {
+        return !values.getString(DECIMALS).isEmpty();
+    }
+
     boolean cutsTimes() {
         return values.getBoolean(CUT_TIMES);
+    }
+
+    boolean ignoresUndeclaredFields() {
+        return values.getBoolean(IGNORE_UNDECLARED);
+    }
+
+    boolean allowsChangedKeys() {
+        return values.getBoolean(ALLOW_CHANGED_KEYS);
     }
 }

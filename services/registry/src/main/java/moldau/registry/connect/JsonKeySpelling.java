@@ -51,13 +51,16 @@ record JsonKeySpelling(boolean hasBase64, boolean hasNulls) {
     }
 
     /// Whether values of this type can be spelled in more than one way.
-    static boolean matters(DataType type, Set<DataType> seen) {
+    ///
+    /// @param ofDecimals false if a setting says how decimals are spelled
+    static boolean matters(DataType type, boolean ofDecimals, Set<DataType> seen) {
         if (!seen.add(type)) return false;
         return switch (type) {
-            case DataType.Logical it -> it.isDecimal() && it.isNumber();
-            case DataType.ListOf list -> matters(list.element(), seen);
+            case DataType.Logical it -> ofDecimals && it.isDecimal() && it.isNumber();
+            case DataType.ListOf list -> matters(list.element(), ofDecimals, seen);
             case DataType.Fields record -> record.types().keySet().stream().map(record::declaration).anyMatch(
-                    each -> !each.isRequired() && each.connect().index() != null || matters(each.type(), seen));
+                    each -> !each.isRequired() && each.connect().index() != null
+                            || matters(each.type(), ofDecimals, seen));
             default -> false;
         };
     }

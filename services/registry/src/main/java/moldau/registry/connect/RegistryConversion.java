@@ -56,8 +56,7 @@ public final class RegistryConversion implements Converter {
     public synchronized void configure(Map<String, ?> given, boolean isKey) {
         settings = new ConverterSettings(given, isKey);
         for (String each : settings.ignored()) {
-            LOG.warn("The registry's converter does not support the setting {}.converter.{} with this value, and"
-                    + " ignores it", isKey ? "key" : "value", Printable.of(each));
+            LOG.warn("The registry's converter has no use for the setting {}", Printable.of(settings.fullName(each)));
         }
         part = settings.part;
         registry = new RegistryClient(settings.registry());

@@ -56,7 +56,6 @@ final class SinkTypes {
     private final ArrayDeque<String> path = new ArrayDeque<>();
     private final List<String> asJson = new ArrayList<>();
     private int records;
-    private boolean hasWarned;
 
     private SinkTypes(ConverterSettings settings, Integer version, OptionalDefaults defaults) {
         this.defaults = defaults;
@@ -292,18 +291,20 @@ final class SinkTypes {
                 struct.put(each, converted);
             }
             // An Avro record has only the fields of its schema.
-            if (given instanceof NamedRecord) return struct;
-            for (Object name : given.keySet()) if (!fields.containsKey(name)) warnOfUndeclared((String) name);
+            if (given instanceof NamedRecord || settings.ignoresUndeclaredFields()) return struct;
+            given.forEach((name, part) -> {
+                if (part != null && !fields.containsKey(name)) throw undeclared((String) name);
+            });
             return struct;
         });
         if (schema instanceof StructWithDefault it) tellDefault(whole, place, it::setDefault);
         return new SinkType(schema, whole.conversion());
     }
 
-    private void warnOfUndeclared(String name) {
-        if (hasWarned) return;
-        hasWarned = true;
-        LOG.warn("The sink gets only the fields that a record's schema declares, and not {}", Printable.of(name));
+    private DataException undeclared(String name) {
+        return new DataException("a record has the field " + Printable.of(name) + ", which its schema does not declare,"
+                + " so the sink would not get it. To go on without such fields, set "
+                + settings.fullName(ConverterSettings.IGNORE_UNDECLARED) + "=true");
     }
 
     private static SinkType typed(SchemaBuilder builder, Declaration place, UnaryOperator<Object> conversion) {

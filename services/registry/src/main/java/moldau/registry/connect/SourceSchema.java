@@ -185,7 +185,7 @@ final class SourceSchema {
             case Struct struct -> {
                 var fields = new LinkedHashMap<String, Object>();
                 for (Field each : schema.fields()) {
-                    fields.put(fieldName(each), defaultOf(each.schema(), SourceValues.valueOf(struct, each)));
+                    fields.put(fieldName(each), defaultOf(each.schema(), KeptNulls.get(struct, each)));
                 }
                 yield fields;
             }

@@ -173,15 +173,10 @@ record SourceValues(SchemaType format, ConverterSettings settings, JsonKeySpelli
                 && (settings.part == SchemaMark.KEY ? keys.hasNulls() : place.connect().hasDefault());
     }
 
-    /// A column that is null must not become its default.
-    static Object valueOf(Struct struct, Field field) {
-        return field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
-    }
-
     private Map<String, Object> struct(Struct struct, DataType target) {
         var fields = new LinkedHashMap<String, Object>();
         for (Field each : struct.schema().fields()) {
-            Object value = settings.keepsNulls() ? valueOf(struct, each) : struct.get(each);
+            Object value = settings.keepsNulls() ? KeptNulls.get(struct, each) : struct.get(each);
             boolean isScrubbed = target.field(each.name()) == DataType.Simple.ANY && settings.scrubsNames();
             String name = isScrubbed ? SourceSchema.scrubbed(each.name()) : each.name();
             Declaration place = fieldOf(target, name);

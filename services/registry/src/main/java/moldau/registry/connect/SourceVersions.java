@@ -1,5 +1,6 @@
 package moldau.registry.connect;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import moldau.records.subject.SubjectVersion;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.batch.SchemaMark;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +62,29 @@ final class SourceVersions {
                     + (schema == null ? "the connector gives none" : ConverterSettings.USE_LATEST + " registers none")
                     + "; register one with moldau schema add");
         }
+        // With a registry's URL, the worker's admin clients may have no credentials, so they are asked only for cause.
+        if (subject.equals(SchemaMark.KEY.subject(topic)) && (settings.usesOwnRegistry() || version.version() > 1)) {
+            requireStoredId(topic, version.id());
+        }
         return target(topic, subject, version.id(), version.definition());
+    }
+
+    /// Finds keys of another converter, and a version that somebody else has registered.
+    private void requireStoredId(String topic, int id) {
+        List<byte[]> stored = WorkersCluster.newestKeys(topic);
+        if (stored == null || stored.isEmpty()) return;
+        if (stored.stream().anyMatch(each -> SchemaMark.KEY.read(ByteBuffer.wrap(each), List.of()) == id)) return;
+        if (mustKeepKeys(topic)) throw changedKeys(topic, "its keys were not written by the schema " + id);
+    }
+
+    private boolean mustKeepKeys(String topic) {
+        return !settings.allowsChangedKeys() && WorkersCluster.mayBeCompacted(topic);
+    }
+
+    private ConnectException changedKeys(String topic, String why) {
+        return new ConnectException("a row of " + topic + " could get a second key, because " + why + ". If the topic"
+                + " is compacted, its old value then stays for ever. Write to a new topic, or set "
+                + settings.fullName(ConverterSettings.ALLOW_CHANGED_KEYS) + "=true");
     }
 
     private Target target(String topic, String subject, int id, SchemaDefinition definition) {
@@ -68,17 +92,18 @@ final class SourceVersions {
         Declaration declared = parsed.declaration(null);
         SchemaType format = SchemaType.valueOf(definition.type());
         boolean isOpen = settings.part == SchemaMark.KEY && format == SchemaType.JSON
-                && JsonKeySpelling.matters(declared.type(), new HashSet<>());
+                && JsonKeySpelling.matters(declared.type(), !settings.choosesDecimals(), new HashSet<>());
         return new Target(subject, id, parsed, declared, format,
                 isOpen ? spellingOfKeys(topic, declared) : JsonKeySpelling.OF_CONFLUENT);
     }
 
-    private static JsonKeySpelling spellingOfKeys(String topic, Declaration declared) {
+    private JsonKeySpelling spellingOfKeys(String topic, Declaration declared) {
         List<byte[]> stored = WorkersCluster.newestKeys(topic);
         if (stored != null) return JsonKeySpelling.of(stored, declared);
-        LOG.warn("The converter cannot read the keys of {}, and spells new ones as Confluent's converter does. If"
-                + " earlier ones had decimals as numbers or left out null fields, the topic has to keep such a key, and"
-                + " the worker's admin clients must be able to read it", topic);
+        if (mustKeepKeys(topic)) {
+            throw changedKeys(topic, "the worker's admin clients cannot read how its keys spell decimals and nulls");
+        }
+        LOG.info("The keys of {} are spelled as by Confluent's converter, because none can be read", topic);
         return JsonKeySpelling.OF_CONFLUENT;
     }
 
@@ -92,11 +117,12 @@ final class SourceVersions {
         if (known == null && latest == null) known = lookUp(settings.part.subject(topic), former);
         if (known == null && latest != null) known = withSameFields(subject, wanted);
         if (known != null) return known;
+        if (latest == null) return ofValue(subject, schema, null);
+        // This comes before the registration, after which a restarted task would find the schema.
+        if (mustKeepKeys(topic)) throw changedKeys(topic, "the keys have other fields or types than " + subject);
         SubjectVersion added = ofValue(subject, schema, latest);
-        if (latest != null) {
-            LOG.warn("The keys of {} have other fields or types than before, and get the schema {} in {}. A row's new"
-                    + " key differs from its old one, and may belong to another partition", topic, added.id(), subject);
-        }
+        LOG.warn("The keys of {} have other fields or types than before, and get the schema {} in {}. A row's new"
+                + " key differs from its old one", topic, added.id(), subject);
         return added;
     }
 

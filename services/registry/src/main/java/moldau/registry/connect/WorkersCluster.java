@@ -8,14 +8,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Supplier;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.config.AdminSettings;
+import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.records.key.StoredKeys;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.store.SchemaStore;
+import moldau.wire.Errors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 
@@ -41,9 +44,27 @@ final class WorkersCluster {
 
     /// See [StoredKeys#newest]. It returns null if they are gone, or if the worker's admin clients cannot read them.
     static List<byte[]> newestKeys(String topic) {
-        try {
+        return unlessUnknown(topic, () -> {
             StoredKeys keys = StoredKeys.of(admin(), topic);
             return keys.isReadable() && !keys.mayHaveMissedAll() ? keys.newest() : null;
+        });
+    }
+
+    /// Whether the topic is compacted, or the worker's admin clients cannot find out.
+    static boolean mayBeCompacted(String topic) {
+        String policy = unlessUnknown(topic, () -> {
+            try {
+                return admin().configs().of(AdminConfigs.TOPIC, topic, List.of("cleanup.policy")).getFirst().value();
+            } catch (Refused e) {
+                return e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? "" : null;
+            }
+        });
+        return policy == null || policy.contains("compact");
+    }
+
+    private static <T> T unlessUnknown(String topic, Supplier<T> question) {
+        try {
+            return question.get();
         } catch (ConnectException _) {
             return null;
         } catch (Refused | Unreachable e) {

@@ -39,6 +39,7 @@ class ConnectGuideTest {
     static final Path WORKER_JARS = DOWNLOADS.resolve("worker");
     private static final Page GUIDE = Page.of("docs/develop/kafka-connect.md");
     private static final String WORKER = "./moldau connect";
+    private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
     private static final String ORDERS = "psql shop -At -c \"select id, item from orders\"";
 
     @TempDir
@@ -68,6 +69,7 @@ class ConnectGuideTest {
             reader.repeatUntil(ORDERS, "1|čaj\n");
 
             copiesATableAsAvro(reader);
+            keepsNulls(reader);
 
             ProcessHandle command = reader.process(WORKER);
             ProcessHandle worker = command.children().findFirst().orElseThrow();
@@ -118,6 +120,28 @@ class ConnectGuideTest {
         reader.repeatUntil("psql shop -At -c 'select id, total, due from avro_public_bills'",
                 "1|120.50|2026-03-04 10:00:00.123456\n");
         for (String each : List.of("avro-source", "avro-sink")) assertEquals(204, askWorker("DELETE", each, ""));
+    }
+
+    /// NULL does not become the column's default: in the guide's source, and in one that comes through the REST API
+    /// with a converter and transforms of its own. A user who asks for the default gets it.
+    private void keepsNulls(PageSession reader) throws Exception {
+        reader.type("psql shop -c 'alter table customers add consent boolean default true, add tier int not null"
+                + " default 1' -c 'delete from customers where id = 2'"
+                + " -c \"insert into customers values (3, 'Cy', null)\"");
+        reader.repeatUntil("./moldau consume shop.public.customers --from-beginning --exit", "Cy\",\"consent\":null");
+
+        var settings = new HashMap<>(Map.of("topic.prefix", "flat", "slot.name", "flat", "transforms", "row,less,flat",
+                "key.converter", JSON, "value.converter", JSON, "transforms.row.add.fields", "op",
+                "transforms.row.type", "io.debezium.transforms.ExtractNewRecordState",
+                "transforms.less.type", "org.apache.kafka.connect.transforms.ReplaceField$Value",
+                "transforms.flat.type", "org.apache.kafka.connect.transforms.Flatten$Value"));
+        createLike("customers", "flat", settings);
+        settings.putAll(Map.of("topic.prefix", "asked", "slot.name", "asked",
+                "transforms.less.replace.null.with.default", "true"));
+        createLike("customers", "asked", settings);
+        reader.repeatUntil("./moldau consume flat.public.customers --from-beginning --exit", "Cy\",\"consent\":null");
+        reader.repeatUntil("./moldau consume asked.public.customers --from-beginning --exit", "Cy\",\"consent\":true");
+        for (String each : List.of("flat", "asked")) assertEquals(204, askWorker("DELETE", each, ""));
     }
 
     private void createLike(String model, String name, Map<String, String> changes) throws Exception {

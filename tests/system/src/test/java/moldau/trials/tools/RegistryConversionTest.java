@@ -51,6 +51,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Connect's values go into each of the registry's formats, and come out with their types.
@@ -63,14 +64,17 @@ class RegistryConversionTest {
     private static RegistryClient registry;
 
     @BeforeAll
-    static void start(@TempDir Path directory) {
+    static void start(@TempDir Path directory, @TempDir Path home) throws IOException {
         server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", directory.toString(), "moldau.http.listeners", "http://127.0.0.1:0"));
         registry = new RegistryClient(new RemoteRegistry(server.consoleAddress().orElseThrow()));
+        Path worker = Files.writeString(home.resolve("worker"), "bootstrap.servers=" + server.bootstrapServers());
+        System.setProperty(ConverterProperties.WORKER_FILE, worker.toString());
     }
 
     @AfterAll
     static void stop() {
+        System.clearProperty(ConverterProperties.WORKER_FILE);
         server.close();
     }
 
@@ -267,29 +271,81 @@ class RegistryConversionTest {
     }
 
     @Test
-    void jsonKeysKeepTheSpellingOfTheirTopic(@TempDir Path directory) throws IOException {
+    void jsonKeysKeepTheSpellingOfTheirTopic() {
         int id = registry.register("spelled-key", new SchemaDefinition("JSON", """
                 {"type":"object","properties":{"b":{"connect.index":1,"oneOf":[{"type":"null"},{"type":"string"}]},
                  "a":{"type":"number","title":"org.apache.kafka.connect.data.Decimal","connect.index":0,
                   "connect.type":"bytes","connect.parameters":{"scale":"0"}}}}""", List.of(), null, null),
                 false, Map.of()).id();
         byte[] stored = SchemaMark.before(id, "{\"a\":7}".getBytes(StandardCharsets.UTF_8));
-        try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings());
-                Producer producer = Producer.open(server.clientSettings())) {
-            admin.topics().create(new TopicSpec("spelled", 1, (short) 1, Map.of()), false);
-            producer.send(Event.of("spelled", stored, stored)).join();
-        }
-        Path worker = Files.writeString(directory.resolve("worker"), "bootstrap.servers=" + server.bootstrapServers());
+        createTopic("spelled", "delete", stored);
         Schema key = SchemaBuilder.struct().field("a", Decimal.schema(0)).field("b", Schema.OPTIONAL_STRING_SCHEMA)
                 .build();
 
-        System.setProperty(ConverterProperties.WORKER_FILE, worker.toString());
-        try {
-            assertArrayEquals(stored,
-                    converter(true).fromConnectData("spelled", key, new Struct(key).put("a", new BigDecimal("7"))));
-        } finally {
-            System.clearProperty(ConverterProperties.WORKER_FILE);
+        assertArrayEquals(stored,
+                converter(true).fromConnectData("spelled", key, new Struct(key).put("a", new BigDecimal("7"))));
+    }
+
+    private static void createTopic(String name, String policy, byte[] key) {
+        try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings());
+                Producer producer = Producer.open(server.clientSettings())) {
+            admin.topics().create(new TopicSpec(name, 1, (short) 1, Map.of("cleanup.policy", policy)), false);
+            producer.send(Event.of(name, key, key)).join();
         }
+    }
+
+    private static void assertFailsNaming(String text, Executable conversion) {
+        String message = assertThrows(ConnectException.class, conversion).getMessage();
+        assertTrue(message.contains(text), message);
+    }
+
+    @Test
+    void keysOfACompactedTopicGetAnotherSchemaOnlyWithASetting() {
+        for (String topic : List.of("compact", "delete")) {
+            createTopic(topic, topic, converter(true).fromConnectData(topic, Schema.INT32_SCHEMA, 7));
+        }
+
+        converter(true).fromConnectData("delete", Schema.INT64_SCHEMA, 7L);
+        assertFailsNaming("key.converter.allow.changed.keys=true",
+                () -> converter(true).fromConnectData("compact", Schema.INT64_SCHEMA, 7L));
+        assertEquals(List.of(1), registry.versions("compact-key", false));
+
+        converter(true, "allow.changed.keys").fromConnectData("compact", Schema.INT64_SCHEMA, 7L);
+        // The new version is registered, but the topic has no key of it.
+        assertFailsNaming("allow.changed.keys",
+                () -> converter(true).fromConnectData("compact", Schema.INT64_SCHEMA, 7L));
+        converter(true).fromConnectData("compact", Schema.INT32_SCHEMA, 7);
+    }
+
+    @Test
+    void keysOfAnotherConverterStopTheSourceOfACompactedTopic() {
+        createTopic("plain", "compact", new byte[] {'7'});
+        var withOwnRegistry = new RegistryConversion();
+        withOwnRegistry.configure(Map.of(), true);
+
+        assertFailsNaming("allow.changed.keys", () -> withOwnRegistry.fromConnectData("plain", Schema.INT32_SCHEMA, 7));
+    }
+
+    @Test
+    void aSinkLosesAnUndeclaredFieldOnlyWithASetting() {
+        register("open", "JSON", """
+                {"type":"object","properties":{"in":{"type":"object","properties":{"a":{"type":"integer"}}}}}""");
+        RecordEncoder encoder = RecordEncoder.of(registry, "open-value", null);
+        byte[] bytes = encoder.encode("{\"in\":{\"a\":1,\"b\":2}}");
+
+        assertFailsNaming("value.converter.ignore.undeclared.fields=true", () -> read("open", bytes));
+        assertEquals("Struct{in=Struct{a=1}}", read("open", bytes, "ignore.undeclared.fields").toString());
+        assertEquals("Struct{}", read("open", encoder.encode("{\"b\":null}")).toString());
+    }
+
+    @Test
+    void confluentsSettingsThatAskForOtherRecordsAreRefused() {
+        for (String each : List.of("rule.executors._default_.param.secret=s", "enhanced.avro.schema.support",
+                "value.subject.name.strategy=com.example.Own", "flatten.singleton.unions=false",
+                "value.schema.id.serializer=io.confluent.kafka.serializers.schema.id.HeaderSchemaIdSerializer")) {
+            assertFailsNaming("value.converter." + each.split("=")[0], () -> converter(each));
+        }
+        converter("enhanced.avro.schema.support=false", "flatten.singleton.unions", "schemas.cache.config=10");
     }
 
     /// Debezium's JDBC sink fails on the default of a list, and cannot add a required column without a default.

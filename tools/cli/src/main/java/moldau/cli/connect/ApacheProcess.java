@@ -110,7 +110,7 @@ final class ApacheProcess implements AutoCloseable {
                     + Path.of(write("log4j.properties", OLDER_LOGGING.formatted(LOG_LINE, logLevel))).toUri());
         }
         command.addAll(WorkerJar.options(directory.resolve(WORKER_FILE)));
-        command.addAll(List.of("-cp", classPath() + File.pathSeparator + workerJar(), mainClass));
+        command.addAll(List.of("-cp", workerJar() + File.pathSeparator + classPath(), mainClass));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).inheritIO().redirectInput(ProcessBuilder.Redirect.PIPE).start();
@@ -143,7 +143,7 @@ final class ApacheProcess implements AutoCloseable {
     private Path workerJar() {
         Path jar = directory.resolve("additions.jar");
         try {
-            WorkerJar.write(jar);
+            WorkerJar.write(jars, jar);
         } catch (IOException e) {
             throw failed(jar + " cannot be written: " + e);
         }

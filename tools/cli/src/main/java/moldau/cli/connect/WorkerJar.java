@@ -8,26 +8,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import moldau.registry.connect.ConverterProperties;
 import moldau.registry.connect.RestAdmission;
 
-/// Gives a worker the converter for the registry's formats, and the login of its REST API. They go on the class path,
-/// so they are there whatever `plugin.path` says, and the worker does not search all of Moldau's jars at each start.
+/// Gives a worker the converter for the registry's formats, the login of its REST API, and the classes that keep nulls.
+/// They go on the class path, so they are there whatever `plugin.path` says, and the worker does not search all of
+/// Moldau's jars at each start.
 final class WorkerJar {
     /// The class cannot be loaded in this process, which has no Connect.
     private static final String CONVERTER = "moldau.registry.connect.RegistryConverter";
 
     private WorkerJar() {}
 
-    static void write(Path target) throws IOException {
+    /// Writes a jar that belongs before Apache's on the class path.
+    static void write(ApacheJars apache, Path target) throws IOException {
         try (var out = new ZipOutputStream(Files.newOutputStream(target))) {
-            for (String each : List.of(CONVERTER, CONVERTER + "$OwnJars", RestProtection.EXTENSION,
+            for (String each : List.of(CONVERTER, CONVERTER + "$OwnJars", RestProtection.EXTENSION, NullRedirection.TARGET,
                     RestAdmission.class.getName(), RestAdmission.Verdict.class.getName())) {
                 String file = each.replace('.', '/') + ".class";
                 out.putNextEntry(new ZipEntry(file));
                 try (InputStream in = WorkerJar.class.getResourceAsStream("/" + file)) {
                     in.transferTo(out);
+                }
+            }
+            for (String each : NullRedirection.CALLERS) {
+                Path jar = apache.find(each).filter(Files::isRegularFile).orElse(null);
+                if (jar == null) continue;
+                out.putNextEntry(new ZipEntry(each));
+                try (var in = new ZipFile(jar.toFile())) {
+                    out.write(NullRedirection.of(in.getInputStream(in.getEntry(each)).readAllBytes()));
                 }
             }
             out.putNextEntry(new ZipEntry("META-INF/services/org.apache.kafka.connect.storage.Converter"));
