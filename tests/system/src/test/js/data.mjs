@@ -45,10 +45,9 @@ await records.keyboard.press('Enter')
 await records.getByText('4 found').waitFor()
 const [download] = await Promise.all([
   records.waitForEvent('download'),
-  records.getByText('lacks up to 1 record in or behind an open transaction').waitFor(),
   records.getByText('Export CSV').click()
 ])
-assert.equal(download.suggestedFilename(), `${topic}.partial.csv`)
+assert.equal(download.suggestedFilename(), `${topic}.csv`)
 assert.equal(readFileSync(await download.path(), 'utf8').replace(/^20[^,]*/gm, 'TIME'),
   '\ufeff_timestamp,_partition,_offset,_key,country,total\r\nTIME,0,0,,DE,120.5\r\nTIME,0,4,,DE,30\r\n')
 

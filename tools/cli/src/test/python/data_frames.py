@@ -24,8 +24,7 @@ TIMES = ['instant', 'local', 'date']
 EARLIER_KEYS = [f'earlier-{n}' for n in range(30)]
 NOTICES = {'apostrophes': 'got an apostrophe', 'doubtful texts': 'guesses types may change',
            'integers with gaps': 'turns into floats', 'long numbers': 'rounds if it reads',
-           'keys that move': 'goes to another partition', 'mixed columns': 'has both texts',
-           'times without an offset': 'without an offset'}
+           'keys that move': 'goes to another partition', 'mixed columns': 'has both texts'}
 
 step, brokers, registry_url = sys.argv[1:4]
 directory, first_seed, count = pathlib.Path(sys.argv[4]), int(sys.argv[5]), int(sys.argv[6])

@@ -93,10 +93,10 @@ class ConsoleDuringOutageTest {
             console.await("/api/topics/orders", "\"leader\":2,\"start\":\"0\",\"end\":\"1\"", "\"bytes\":-1",
                     "\"leader\":3,\"start\":\"-1\",\"end\":\"-1\"");
             console.await("/api/topics/orders/records", "first order", "\"missing\":\"Partition 1 was not read");
-            console.await("/api/topics/orders/export?dry=true", "Partition 1 was not read");
+            console.await("/api/topics/orders/export", "503 ", "Partition 1 was not read");
             // These come from a page that was opened before the outage.
             console.await("/api/topics/orders/records?next=0:1,1:1", "first order", "Partition 1 was not read");
-            console.await("/api/topics/orders/export?dry=true&next=0:1,1:1", "Partition 1 was not read");
+            console.await("/api/topics/orders/export?next=0:1,1:1", "503 ", "Partition 1 was not read");
             console.await("/api/topics/orders/outcomes?of=0:0,1:0", "{\"outcomes\":{\"0:0\":\"committed\"}}");
             console.await("/api/topics", "\"name\":\"orders\"", "\"records\":-1");
             console.await("/api/topics/orders/records?partition=1", "503 ", "no leader that responds");

@@ -3,6 +3,7 @@ package moldau.proxy;
 import java.util.List;
 import java.util.Map;
 import moldau.http.ServiceMemory.Charge;
+import moldau.records.format.DataType;
 import moldau.records.format.JsonSpelling;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.SchemaType;
@@ -11,17 +12,23 @@ import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaDefinition;
 import moldau.records.subject.SubjectNames;
 import moldau.records.subject.SubjectVersion;
+import moldau.records.value.InputValues;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.batch.SchemaMark;
 
 /// A schema of the registry, which turns JSON into the bytes that a serializer would write.
 ///
 /// @param version null if the schema was named by its id
-record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchema parsed) {
+/// @param valueType what the schema declares for its values
+record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchema parsed, DataType valueType) {
     private static final int JSON_BYTES_MAX = 1 << 20;
     /// The memory charged for encoding, in multiples of the JSON tree's size, because the schema's library builds its
     /// own tree too.
     private static final int TREES = 3;
+
+    RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchema parsed) {
+        this(id, type, version, parsed, parsed.type(null));
+    }
 
     static RegisteredSchema ofId(RegistryClient registry, int id, String subject) {
         SchemaDefinition definition = registry.byId(id, subject);
@@ -112,7 +119,9 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
         charge.add(tree);
         byte[] encoded;
         try {
-            encoded = SchemaMark.before(id, parsed.encode(PlainJson.read(json.toString()), null, spelling));
+            Object value =
+                    InputValues.OF_SERVICE.checked(PlainJson.read(json.toString()), valueType, SchemaType.named(type));
+            encoded = SchemaMark.before(id, parsed.encode(value, null, spelling));
         } catch (IllegalArgumentException e) {
             throw new ProxyError(spelling == JsonSpelling.PLAIN ? ProxyError.SCHEMA_MISMATCH : ProxyError.BAD_REQUEST,
                     "it does not match schema " + id + ": " + e.getMessage());

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.failure.Exit;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files into topics and out of them, and SQL on topics, against a node in this process.
 @Tag("long")
@@ -117,7 +120,8 @@ class DataCommandsTest extends CommandsOnNode {
                 "2,," + "x".repeat(1_000), "max.message.bytes", "2,202512291030,", "--time-format yyyyMMddHHmm")
                 .forEach((row, cause) -> {
                     Said said = say("id,at,note\n1,,x\n" + row + "\n",
-                            "produce", "strict", "--csv", "--key-column", "id", "--time-column", "at");
+                            "produce", "strict", "--csv", "--key-column", "id", "--time-column", "at",
+                            "--allow-missing");
                     assertEquals(Exit.FAILED, said.exit(), cause);
                     assertTrue(said.err().contains("line 3: ") && said.err().contains(cause), said.err());
                 });
@@ -132,7 +136,7 @@ class DataCommandsTest extends CommandsOnNode {
         Said said = say("at;n\n01.07.2026 14:30;2,5\n", "produce", "local", "--csv", "--time-column", "at",
                 "--time-format", "dd.MM.yyyy HH:mm", "--time-zone", "Europe/Prague");
 
-        assertEquals("% 1 row to local; separator ';', UTF-8; text: at; numbers with a decimal comma: n\n", said.err());
+        assertEquals("% 1 row to local; separator ';'; text: at; numbers with a decimal comma: n\n", said.err());
         assertEquals("2026-03-01T13:30:00Z\n2026-03-01T14:30:00Z\n2026-07-01T12:30:00Z\n",
                 read("local", "-f", "%d{iso}\\n"));
     }
@@ -170,6 +174,7 @@ class DataCommandsTest extends CommandsOnNode {
                 {"key":"\\\\xff","valueBase64":"eyJhIjoi/yJ9"}
                 {"key":"0xff","value":{"a":"nul\\u0000"," b":1,"2026":-0.0}}
                 {"key":"","value":""}
+                {"key":"\\\\N","value":"\\\\N"}
                 {"key":"gone","value":null}
                 """, "--json");
 
@@ -179,7 +184,7 @@ class DataCommandsTest extends CommandsOnNode {
     }
 
     @Test
-    void anEmptyRowIsATombstoneOnlyWithTheColumnOfWholeValuesOrTheOption() throws IOException {
+    void anEmptyRowIsATombstoneOnlyWithTheExportsMarkOrTheOption() throws IOException {
         register("people-value", "person.avsc", """
                 {"type":"record","name":"Person","fields":[{"name":"name","type":"string"}]}""");
         String rows = """
@@ -202,17 +207,45 @@ class DataCommandsTest extends CommandsOnNode {
     }
 
     @Test
-    void recordsBehindThoseThatGaveTheColumnsComeBackAsTheyWere() {
-        fill("long", "a {\"n\":1}\n".repeat(10_000) + "b \nc text\nd {\"other\":2}\n", "-f", "%k %v\\n", "--tombstone");
+    void anExportWithAnEndHasTheColumnsOfItsLastRecords() {
+        fill("long", "a {\"n\":1}\n".repeat(11_000) + "d {\"other\":2}\nb \nc text\n", "-f", "%k %v\\n", "--tombstone");
+        String columns = "_timestamp,_partition,_offset,_key,n,other";
 
-        fill("long-again", read("long", "-o", "csv"), "--csv");
+        String export = read("long", "-o", "csv");
+        fill("long-again", export, "--csv");
 
-        assertEquals("_key\nb\n", sql("select _key from \"long-again\" where _value is null"));
+        assertEquals(columns + ",_value", export.lines().findFirst().orElseThrow());
+        assertEquals(export, read("long", "-o", "csv", "-g", "long"));
+        assertTrue(read("long", "-o", "csv", "-n", "11001").matches("(?s)" + columns + "\n.*,11000,d,,2\n"));
         assertEquals(read("long", "-f", "%k %v\\n"), read("long-again", "-f", "%k %v\\n"));
     }
 
     @Test
-    void aFileOfJsonLinesIsCheckedAsAWholeAndAStreamIsWarnedOfRetention() throws IOException {
+    void anExportWithoutAnEndStopsBeforeARecordThatDoesNotFitAndCommitsNoMore() {
+        fill("growing", "{\"n\":1}\n{\"n\":2}\n{\"n\":3}\n{\"n\":4,\"coupon\":\"A\"}\n{\"n\":5}\n");
+
+        Said said = say("", "consume", "growing", "--from-beginning", "-g", "growing", "-o", "csv",
+                "-X", "max.poll.records=2");
+
+        assertEquals(List.of(Exit.FAILED, 4L), List.of(said.exit(), said.out().lines().count()), said.toString());
+        assertTrue(said.err().contains("before offset 3 of growing-0") && said.err().contains("'coupon'"), said.err());
+        assertEquals("3\n4\n", read("growing", "-g", "growing", "-f", "%o\\n"));
+    }
+
+    @Test
+    void anExportHasAColumnForEachFieldOrIsRefused() {
+        IntFunction<String> record = count -> IntStream.range(0, count).mapToObj(i -> "\"f" + i + "\":1")
+                .collect(Collectors.joining(",", "{", "}\n"));
+        fill("wide", record.apply(1_200) + record.apply(17_000));
+
+        Said said = say("", "consume", "wide", "--from-beginning", "--exit", "-o", "csv");
+
+        assertTrue(read("wide", "-o", "csv", "-n", "1").contains(",f1199\n"));
+        assertTrue(said.exit() == Exit.FAILED && said.out().isEmpty() && said.err().contains("--columns"), said.err());
+    }
+
+    @Test
+    void aFileOfJsonLinesIsCheckedAsAWholeAndAStreamStopsAtALineThatRetentionWouldDelete() throws IOException {
         ok("", "topic", "create", "week", "-p", "1", "-c", "retention.ms=604800000");
         String lines = "{\"value\":1}\n{\"value\":2,\"timestamp\":1000}\n";
 
@@ -220,7 +253,8 @@ class DataCommandsTest extends CommandsOnNode {
         String written = read("week");
         Said stream = say(lines, "produce", "week", "--json");
 
-        assertEquals(List.of(Exit.FAILED, "", Exit.OK), List.of(file.exit(), written, stream.exit()));
+        assertEquals(List.of(Exit.FAILED, "", Exit.FAILED, "1\n"),
+                List.of(file.exit(), written, stream.exit(), read("week")));
         for (Said each : List.of(file, stream)) assertTrue(each.err().contains("line 2: retention"), each.err());
     }
 
@@ -236,9 +270,11 @@ class DataCommandsTest extends CommandsOnNode {
         assertEquals("c\n% trimmed-0: offsets 0 to 1 are deleted\n", said.out() + said.err());
     }
 
-    @Test
-    void anExportThatRetentionOvertakesSaysWhatItMissed() {
-        fill("overtaken", ("x".repeat(1_000) + "\n").repeat(200), "-X", "batch.size=1");
+    @ParameterizedTest
+    @ValueSource(strings = {"--partition", "--group"})
+    void aReadWithAnEndFailsIfRetentionOvertakesIt(String option) {
+        String topic = "overtaken" + option;
+        fill(topic, ("x".repeat(1_000) + "\n").repeat(200), "-X", "batch.size=1");
         var err = new ByteArrayOutputStream();
         try (ClusterAdmin admin = ClusterAdmin.open(server.clientSettings())) {
             var out = new OutputStream() {
@@ -247,17 +283,17 @@ class DataCommandsTest extends CommandsOnNode {
                 @Override
                 public void write(int ignored) {
                     if (!isTrimmed) {
-                        admin.offsets().deleteRecords(Map.of(new TopicPartition("overtaken", 0), 199L)).await().all();
+                        admin.offsets().deleteRecords(Map.of(new TopicPartition(topic, 0), 199L)).await().all();
                     }
                     isTrimmed = true;
                 }
             };
 
-            assertEquals(Exit.OK, Main.run(new Terminal(InputStream.nullInputStream(), new PrintStream(out),
-                    new PrintStream(err), Map.of(), false, false, false), List.of("consume", "overtaken", "-o", "start",
-                    "--exit", "-X", "max.partition.fetch.bytes=1", "-b", server.bootstrapServers())));
+            assertEquals(Exit.FAILED, Main.run(new Terminal(InputStream.nullInputStream(), new PrintStream(out),
+                    new PrintStream(err), Map.of(), false, false, false), List.of("consume", topic, "-o", "start",
+                    "--exit", option, "0", "-X", "max.partition.fetch.bytes=1", "-b", server.bootstrapServers())));
         }
-        assertTrue(err.toString(StandardCharsets.UTF_8).endsWith(" to 198 are deleted\n"), err.toString());
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("M-2044 RECORDS_DELETED"), err.toString());
     }
 
     @Test

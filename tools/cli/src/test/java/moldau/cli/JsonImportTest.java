@@ -15,7 +15,7 @@ import java.util.zip.GZIPOutputStream;
 import moldau.base.failure.Exit;
 import org.junit.jupiter.api.Test;
 
-/// JSON files become records, and a number that may be a time is never read in silence.
+/// JSON files become records, and a number that may be a time is read right or refused.
 class JsonImportTest extends CommandsOnNode {
     private static final String ONE = "{\"u\":{\"id\":7},\"t\":1772618400,\"n\":1.10,\"s\":\"č 😀\"}";
     private static final String TWO = "{\"u\":{\"id\":\"b\"},\"t\":\"2026-03-04T12:00+01:00\",\"n\":-1e400}";
@@ -49,8 +49,11 @@ class JsonImportTest extends CommandsOnNode {
         }
         assertSays(Exit.FAILED, "lines.txt is UTF-16; convert it", say("", "produce", "encodings", clean, lines));
         assertSays(Exit.FAILED, "an Excel workbook", say("PK\3\4\n", "produce", "encodings", "--csv"));
+        String json = file("czech.json", "[\"Dvořák\"]".getBytes("windows-1250"));
+        assertSays(Exit.FAILED, "--charset windows-1252", say("", "produce", "encodings", "--json-values", json));
+        ok("", "produce", "encodings", "--json-values", json, "--charset", "windows-1250");
 
-        assertEquals("", read("encodings"));
+        assertEquals("\"Dvořák\"\n", read("encodings"));
     }
 
     @Test
@@ -65,14 +68,19 @@ class JsonImportTest extends CommandsOnNode {
     }
 
     @Test
-    void whatMayBeMeantAsLinesStaysLinesWithAHint() {
+    void jsonWhoseLinesMayBeNoRecordsNeedsAnOption() throws IOException {
         fill("hinted", "");
 
-        assertSays(Exit.OK, "--json-values", say("[{\"a\":1}]\n", "produce", "hinted"));
-        assertSays(Exit.OK, "--array-field 'all'", say("{\"all\":[{},{}]}", "produce", "hinted", "--json-values"));
+        for (String each : List.of("[{\"a\":1}]\n\n", ARRAY, "{\n\"a\":1}\n")) {
+            assertSays(Exit.FAILED, "--json-values", say(each, "produce", "hinted"));
+            assertSays(Exit.FAILED, "--whole", say("", "produce", "hinted", file("saved.txt", each.getBytes(UTF_8))));
+        }
+        assertSays(Exit.OK, "--array-field", say("{\"all\":[{},{}]}", "produce", "hinted", "--json-values"));
         ok("[1]\n[2]\n", "produce", "hinted", "--json-values");
+        ok("[{}]\n[{}]\n", "produce", "hinted");
+        ok("[{}]\n", "produce", "hinted", "-D", "\\n");
 
-        assertEquals("[{\"a\":1}]\n{\"all\":[{},{}]}\n[1]\n[2]\n", read("hinted"));
+        assertEquals("{\"all\":[{},{}]}\n[1]\n[2]\n[{}]\n[{}]\n[{}]\n", read("hinted"));
     }
 
     @Test
@@ -82,7 +90,7 @@ class JsonImportTest extends CommandsOnNode {
         Said said = say("{\"data\":{\"other\":[1],\"all\":" + ARRAY + "}}", "produce", "keyed",
                 "--array-field", "data.all", "--key-field", "u.id", "--time-field", "t");
 
-        assertSays(Exit.OK, "1772618400 in field 't' is read as seconds", said);
+        assertSays(Exit.OK, "2 rows", said);
         assertEquals("7 1772618400000\nb 1772622000000\n", read("keyed", "-f", "%k %d\\n"));
     }
 
@@ -90,7 +98,8 @@ class JsonImportTest extends CommandsOnNode {
     void anInputWithAnErrorWritesNothing() throws IOException {
         fill("none", "");
 
-        Map.of(ONE + "\n{\"t\":", "line 2", ONE + "\n{\"t\":20260304}", "may be a date", "{\"T\":1}", "no record has",
+        Map.of(ONE + "\n{\"t\":", "line 2", ONE + "\n{\"t\":20260304}", "may be a date",
+                ONE + "\n{\"T\":1}", "--allow-missing", "{\"t\":86400000000}", "--time-unit",
                 "[" + ONE + ",{\"t\":46085}]", "element of the array", "{\"t\":1,\"t\":2}", "Duplicate")
                 .forEach((input, cause) ->
                         assertSays(Exit.FAILED, cause, say(input, "produce", "none", "--time-field", "t")));
@@ -123,10 +132,15 @@ class JsonImportTest extends CommandsOnNode {
                  {"name":"days","default":[],"type":{"type":"array","items":{"type":"int","logicalType":"date"}}}]}""");
         fill("charges", "at\n1772618400\n", "--csv", "--encode", "--time-unit", "s");
 
-        assertSays(Exit.OK, "46085 is 2096-",
-                say("{\"at\":1772618400000,\"days\":[46085]}", "produce", "charges", "--encode"));
+        ok("{\"at\":1772618400000,\"days\":[20516]}", "produce", "charges", "--encode");
 
         assertSays(Exit.FAILED, "looks like seconds", say("at\n1772618400", "produce", "charges", "--csv", "--encode"));
+        assertSays(Exit.FAILED, "looks like seconds",
+                say("{\"at\":{\"long\":1772618400}}", "produce", "charges", "--encode"));
+        assertSays(Exit.FAILED, "46085 is 2026-03-04 in a spreadsheet",
+                say("{\"at\":null,\"days\":[46085]}", "produce", "charges", "--encode"));
+        assertSays(Exit.FAILED, "which Europe/Prague repeats",
+                say("at\n2026-10-25 02:30", "produce", "charges", "--csv", "--encode", "--time-zone", "Europe/Prague"));
         assertSays(Exit.FAILED, "looks like a date", say("{\"at\":20260304}", "produce", "charges", "--encode"));
         assertSays(Exit.FAILED, "days.* is a date",
                 say("{\"at\":null,\"days\":[20260304]}", "produce", "charges", "--encode"));
@@ -140,7 +154,10 @@ class JsonImportTest extends CommandsOnNode {
     void secondsAreNotTakenForMillisecondsInSilence() {
         fill("stamped", "");
 
-        assertSays(Exit.OK, "looks like seconds", say("1772618400 a\n", "produce", "stamped", "-f", "%d %v\\n"));
+        assertSays(Exit.FAILED, "looks like seconds", say("1772618400 a\n", "produce", "stamped", "-f", "%d %v\\n"));
+        assertSays(Exit.FAILED, "--time-unit", say("{\"ts\":1772618400,\"value\":1}", "produce", "stamped", "--json"));
+        ok("1772618400 a\n", "produce", "stamped", "-f", "%d %v\\n", "--time-unit", "ms");
+        ok("{\"ts\":1772618400,\"value\":1}", "produce", "stamped", "--json", "--time-unit", "s");
         assertSays(Exit.USAGE, "looks like seconds",
                 say("", "group", "reset", "billing", "--topic", "stamped", "--to", "@1772618400", "--yes"));
         assertSays(Exit.USAGE, "looks like a date", say("", "consume", "stamped", "-o", "@20260304", "--exit"));
@@ -148,6 +165,7 @@ class JsonImportTest extends CommandsOnNode {
         assertSays(Exit.USAGE, "looks like microseconds",
                 say("", "topic", "trim", "stamped", "--before", "@1772618400000000", "--yes"));
         assertSays(Exit.USAGE, "looks like seconds", say("", "restore", "backups", "--until", "1772618400"));
-        assertEquals("a\n", ok("", "consume", "stamped", "-o", "@1970-01-21T12:00Z", "--exit"));
+        assertEquals("1772618400 1772618400000 ",
+                ok("", "consume", "stamped", "-o", "@1970-01-21T12:00Z", "--exit", "-f", "%d "));
     }
 }

@@ -103,11 +103,10 @@ class PythonDataTest extends CommandsOnNode {
                 "at,day\n2026-03-04T10:30:00.000000+0000,2026-03-04 00:00:00\n2026-03-04 10:30:00+00,2026-03-04\n";
         fill("times", rows, "--csv", "--encode");
 
-        Said utc = say("at,day\n2026-03-04 10:30:00,2026-03-04\n", "produce", "times", "--csv", "--encode");
+        ok("at,day\n2026-03-04 10:30:00,2026-03-04\n", "produce", "times", "--csv", "--encode");
         ok("at,day\n2026-03-04 11:30,2026-03-04\n", "produce", "times", "--csv", "--encode", "--time-zone", "+01:00");
 
         assertEquals("{\"at\":\"2026-03-04T10:30:00Z\",\"day\":\"2026-03-04\"}\n".repeat(4), read("times", "--decode"));
-        assertTrue(utc.err().contains("read as UTC"), utc.err());
     }
 
     @Test
@@ -119,7 +118,7 @@ class PythonDataTest extends CommandsOnNode {
         ok("", "topic", "create", "files", "-p", "1");
 
         for (Said each : List.of(say("", "produce", "files", parquet), say("", "produce", "files", unknown),
-                say("PK\3\4\24\0\nrest", "produce", "files"))) {
+                say("PK\3\4\24\0\nrest", "produce", "files"), say("\4a\nb\0c\nd", "produce", "files"))) {
             assertTrue(each.exit() == Exit.FAILED && each.err().contains("--whole"), each.toString());
         }
         ok("", "produce", "files", "--whole", parquet, unknown);
@@ -135,9 +134,8 @@ class PythonDataTest extends CommandsOnNode {
         ok("", "topic", "create", "bytes", "-p", "1");
 
         ok("", "produce", "bytes", whole, packed, log);
-        Said piped = say("PK\3\4\24\0rest", "produce", "bytes");
+        ok("PK\3\4\24\0rest", "produce", "bytes");
 
-        assertTrue(piped.exit() == Exit.OK && piped.err().contains("--whole"), piped.toString());
         assertEquals("10\n4\n4\n3\n3\n10\n", read("bytes", "-f", "%V\\n"));
     }
 

@@ -194,8 +194,7 @@ final class RecordApi {
     }
 
     /// Exports the matching records as CSV, from the offsets `from` (by default the topic's start) up to the offsets at
-    /// which the search began. With `dry=true`, the response only says what the file would lack, and with
-    /// `dry=cells` which cells it would change.
+    /// which the search began. With `dry=cells`, the response only says which cells it would change.
     private void export(Call call) throws IOException {
         call.audit().reads();
         Positions.Asked asked = Positions.Asked.of(call);
@@ -204,17 +203,16 @@ final class RecordApi {
         if (from.isEmpty()) from = cluster.admin().offsets().at(to.keySet(), AdminOffsets.EARLIEST);
         var read = new HashSet<>(from.keySet());
         read.retainAll(to.keySet());
-        String missing = missing(call, read);
+        if (missing(call, read) instanceof String missing) {
+            throw new Refusal(503, missing + " Search again, or export one partition at a time");
+        }
         try (var _ = ReadBudget.SCANS.enter();
                 RecordReader reader = cluster.reader(call.memory(), OF_EXPORT)) {
             RecordSearch search = search(call, reader);
             Map<TopicPartition, Long> starts = search.bounds().starts(cluster.admin(), from, to);
-            var export = new RecordExport(reader, search, starts, to, missing);
-            switch (call.query("dry", "")) {
-                case "true" -> SmallAnswer.send(call, Map.of("gaps", export.gaps()));
-                case "cells" -> SmallAnswer.send(call, Map.of("notices", export.notices(call)));
-                default -> export.send(call, call.part("topic"));
-            }
+            var export = new RecordExport(reader, cluster.admin(), search, starts, to);
+            if (call.query("dry", "").isEmpty()) export.send(call, call.part("topic"));
+            else SmallAnswer.send(call, Map.of("notices", export.notices(call)));
         }
     }
 

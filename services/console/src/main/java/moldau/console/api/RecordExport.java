@@ -9,24 +9,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import moldau.base.failure.Failure;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.http.Call;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
 import moldau.records.csv.CsvCells;
 import moldau.records.csv.CsvColumns;
+import moldau.records.range.TransactionWait;
 import moldau.records.value.RecordFields;
 
 /// The committed records that a search has found, whole, as a CSV file. They are read twice and never kept: first to
-/// learn the columns, then to send them. A file that lacks a part is named `TOPIC.partial.csv`, and the response has
-/// the reason in the header `Moldau-Partial`. The header `Moldau-Notice` counts the cells that were changed.
+/// learn the columns, then to send them. An export that would lack records is refused in the first pass. The header
+/// `Moldau-Notice` counts the cells that were changed.
 final class RecordExport {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TRANSACTION_WAIT = Duration.ofSeconds(5);
     /// The time limit of the first pass, which finds the columns. The browser gets no response until it ends.
     private static final Duration FIRST_READ_MAX = Duration.ofSeconds(60);
     /// Without it, Excel reads UTF-8 in the encoding of its language.
@@ -43,42 +46,31 @@ final class RecordExport {
     private final RecordSearch search;
     private final Map<TopicPartition, Long> from;
     private final Map<TopicPartition, Long> to;
-    private final List<String> gaps = new ArrayList<>();
+    private final TransactionWait transactions;
 
     /// @param source a reader with `isolation.level=read_committed`
     /// @param to the exclusive end offsets
-    /// @param missing a sentence about partitions that are not read; null if there are none
-    RecordExport(RecordReader source, RecordSearch search, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to,
-            String missing) {
+    RecordExport(RecordReader source, ClusterAdmin admin, RecordSearch search, Map<TopicPartition, Long> from,
+            Map<TopicPartition, Long> to) {
         this.source = source;
         this.search = search;
         this.from = from;
         this.to = new HashMap<>(to);
         this.to.replaceAll(search.bounds()::end);
-        if (missing != null) gaps.add(missing);
-        endAtOpenTransactions();
-    }
-
-    private void endAtOpenTransactions() {
-        long waiting = 0;
-        for (var stable : source.consumer().endOffsets(to.keySet()).entrySet()) {
-            TopicPartition partition = stable.getKey();
-            waiting += Math.max(0, to.get(partition) - Math.max(stable.getValue(), from.getOrDefault(partition, 0L)));
-            to.merge(partition, stable.getValue(), Math::min);
-        }
-        if (waiting == 0) return;
-        gaps.add(String.format(Locale.ROOT, "The export lacks up to %,d %s in or behind an open transaction.", waiting,
-                waiting == 1 ? "record" : "records"));
-    }
-
-    /// Sentences about what the file lacks.
-    List<String> gaps() {
-        return gaps;
+        transactions = new TransactionWait(source.consumer(), admin, TRANSACTION_WAIT.toMillis(), _ -> { });
+        transactions.beginIn(to.keySet());
+        source.consumer().failAtLostPositions();
     }
 
     /// Reads the records once, to say which cells the file would change.
     List<String> notices(Call call) {
-        return survey(call, new CsvColumns(isPlain(call))).notices("Plain CSV");
+        return notices(survey(call, new CsvColumns(isPlain(call))), "Plain CSV");
+    }
+
+    private List<String> notices(CsvCells cells, String plainOption) {
+        var notices = new ArrayList<>(cells.notices(plainOption));
+        if (search.unevolved() != null) notices.add("older records without the defaults of the latest schema");
+        return notices;
     }
 
     private static boolean isPlain(Call call) {
@@ -88,29 +80,29 @@ final class RecordExport {
     /// The first pass, which finds the columns. The notices are sent before the file, so it counts the cells too.
     private CsvCells survey(Call call, CsvColumns columns) {
         var cells = new CsvCells(isPlain(call));
-        read(record -> {
-            long before = columns.nameChars();
-            columns.widen(record);
-            call.charge().add((columns.nameChars() - before) * NAME_CHAR_BYTES);
-            columns.row(record, cells);
-        }, FIRST_READ_MAX);
-        return cells;
+        try {
+            read(record -> {
+                long before = columns.nameChars();
+                columns.widen(record);
+                call.charge().add((columns.nameChars() - before) * NAME_CHAR_BYTES);
+                columns.row(record, cells);
+            }, FIRST_READ_MAX);
+        } catch (Failure incomplete) {
+            throw new Refusal(409, incomplete.getMessage());
+        }
+        long corrupt = search.unread().corruptCount();
+        if (corrupt == 0) return cells;
+        throw new Refusal(422, "the export may lack records, because the condition cannot read the fields of " + corrupt
+                + " of them; export without it, or use moldau consume -o csv");
     }
 
     /// A record that is too large for this node is only found while reading, and refuses the whole export.
     void send(Call call, String topic) throws IOException {
         var columns = new CsvColumns(isPlain(call));
         CsvCells cells = survey(call, columns);
-        if (search.unevolved() != null) gaps.add("Older records lack the defaults and aliases of the latest schema.");
-        long corrupt = search.unread().corruptCount();
-        if (corrupt > 0) {
-            gaps.add(String.format(Locale.ROOT, "The condition could not read the fields of %,d %s.", corrupt,
-                    corrupt == 1 ? "record" : "records"));
-        }
-        if (!gaps.isEmpty()) call.with("Moldau-Partial", String.join(" ", gaps));
-        List<String> notices = cells.notices("plain=true");
+        List<String> notices = notices(cells, "plain=true");
         if (!notices.isEmpty()) call.notice(String.join(". ", notices));
-        call.download("text/csv; charset=utf-8", topic + (gaps.isEmpty() ? ".csv" : ".partial.csv"), out -> {
+        call.download("text/csv; charset=utf-8", topic + ".csv", out -> {
             Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
             text.append(BYTE_ORDER_MARK).append(cells.header(columns.names())).append("\r\n");
             read(record -> text.append(columns.row(record, cells)).append("\r\n"), Duration.ofHours(1));
@@ -131,14 +123,16 @@ final class RecordExport {
         Consumer consumer = source.consumer();
         long limitNanos = System.nanoTime() + limit.toNanos();
         for (TopicPartition partition : from.keySet()) {
-            long end = to.getOrDefault(partition, 0L);
+            to.putIfAbsent(partition, 0L);
             consumer.assign(List.of(partition));
             consumer.seek(partition, from.get(partition));
             long movedNanos = System.nanoTime();
-            for (long position = from.get(partition); position < end; position = consumer.position(partition)) {
-                source.poll(POLL, each -> {
+            for (long position; (position = consumer.position(partition)) < to.get(partition); ) {
+                long end = to.get(partition);
+                int count = source.poll(POLL, each -> {
                     if (each.record().offset() < end) take(each, reader);
                 });
+                if (count == 0) transactions.check(to);
                 if (consumer.position(partition) != position) movedNanos = System.nanoTime();
                 if (System.nanoTime() - movedNanos > PATIENCE.toNanos()) {
                     throw new Refusal(503, partition + " returned no records within " + PATIENCE.toSeconds() + " s");

@@ -171,7 +171,8 @@ export function records(info) {
     const positions = () => ({ ...(next && { from: next }), ...(before && { next: before }) });
     const address = (more) => `${path}/export?${query(isPlain ? { ...more, plain: true } : more)}`;
     const failure = (fault) => {
-      exportGaps.push(`The export failed: ${fault.message}.`);
+      const sentence = `The export failed: ${fault.message}.`;
+      if (!exportGaps.includes(sentence)) exportGaps.push(sentence);
       showGaps();
     };
     const title = isPlain
@@ -186,14 +187,10 @@ export function records(info) {
         say('The download starts when all records have been read', 8000);
         download(address({}), positions()).catch(failure);
       }
-      // A download cannot tell its page anything, so the page asks what the file lacks.
-      const answer = await post(address({ dry: true }), positions()).catch((fault) => ({ gaps: [fault.message] }));
-      exportGaps.unshift(...answer.gaps);
       showGaps();
-      const cells = await post(address({ dry: 'cells' }), positions()).catch(() => ({
-        notices: ['cells that could not be checked for changes'],
-      }));
-      exportGaps.push(...cells.notices.map((each) => `The export has ${each}.`));
+      // A download cannot tell its page anything, so the page asks why it fails, or which cells it changes.
+      const cells = await post(address({ dry: 'cells' }), positions()).catch(failure);
+      exportGaps.push(...(cells?.notices ?? []).map((each) => `The export has ${each}.`));
       showGaps();
     };
     return h('a.link', { href: address(positions()), download: true, title, onclick: started }, isPlain ? 'Plain CSV' : 'Export CSV');

@@ -17,7 +17,7 @@ import moldau.base.Printable;
 public final class CsvCells {
     private static final int NAMED_MAX = 8;
     /// A double holds any number of this many digits.
-    private static final int EXACT_DIGITS = 15;
+    static final int EXACT_DIGITS = 15;
     /// What pandas takes for a missing value.
     private static final Set<String> MISSING = Set.of("", "NA", "N/A", "n/a", "#N/A", "#N/A N/A", "#NA", "<NA>", "NULL",
             "null", "None", "NaN", "nan", "-NaN", "-nan", "1.#IND", "-1.#IND", "1.#QNAN", "-1.#QNAN");

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.records.format.FieldType;
 import moldau.records.format.FieldType.Kind;
+import moldau.records.input.InputProblems;
 import moldau.records.json.PlainJson;
 import moldau.records.value.NumberText;
 
@@ -48,6 +49,8 @@ final class CsvColumn {
     private Cell onlyWithComma;
     /// The first cell whose value depends on the decimal separator, such as `1,234`.
     private Cell ambiguous;
+    private final DigitGroups groups = new DigitGroups();
+    private Cell firstGrouped;
     private Kind kind;
     private Notation notation = Notation.POINT;
 
@@ -63,6 +66,8 @@ final class CsvColumn {
 
     void see(long line, String text) {
         if (declared.kind() != Kind.ANY && declared.kind() != Kind.NUMBER) return;
+        // Further cells cannot change that such a column is text.
+        if (declared.kind() == Kind.ANY && texts > 1 && numbers == 0) return;
         String cell = plain(text);
         if (cell.isEmpty() || MISSING.contains(cell)) return;
         if (NumberText.notFinite(cell) != null || isBareExponent(cell)) {
@@ -75,6 +80,7 @@ final class CsvColumn {
         hasOnlyAddresses = hasOnlyAddresses && ADDRESS.matcher(cell).matches();
         hasOnlyGrades = hasOnlyGrades && GRADE.matcher(text).matches();
         hasTrailingMinus |= text.endsWith("-");
+        if ((withPoint || withComma) && groups.see(cell) && firstGrouped == null) firstGrouped = new Cell(line, cell);
         if (withPoint || withComma) numbers++;
         else if (isBoolean(cell)) booleans++;
         else if (texts++ == 0) firstText = new Cell(line, text);
@@ -103,7 +109,7 @@ final class CsvColumn {
     }
 
     private boolean isNumeric() {
-        boolean onlyLooksNumeric = hasOnlyAddresses || hasOnlyGrades && hasTrailingMinus;
+        boolean onlyLooksNumeric = hasOnlyAddresses || hasOnlyGrades && hasTrailingMinus || groups.areCodes();
         return declared.kind() == Kind.NUMBER || hasOrdinaryNumber && booleans + texts == 0 && !onlyLooksNumeric;
     }
 
@@ -133,26 +139,32 @@ final class CsvColumn {
     ///
     /// @param given the notation from `--decimal`, or null
     /// @param isPointDecimal whether `1.234` may be read as a fraction without other evidence
-    /// @param notice receives a warning if a mostly numeric column is read as text
+    /// @param notice is told why a mostly numeric column is text
     void settle(Notation given, boolean isPointDecimal, Consumer<String> notice) {
         kind = declared.kind() != Kind.ANY ? declared.kind() : isNumeric() ? Kind.NUMBER
                 : booleans > 0 && numbers + texts == 0 && !hasNumberOrWord ? Kind.BOOLEAN : Kind.TEXT;
         if (kind == Kind.TEXT && texts > 0 && numbers >= texts && !firstText.text.matches("\\+?\\d+")) {
-            notice.accept("column " + CsvProblems.quoted(name) + " is read as text, because line " + firstText.line
-                    + " has " + CsvProblems.quoted(firstText.text));
+            notice.accept("column " + InputProblems.quoted(name) + " is read as text, because line " + firstText.line
+                    + " has " + InputProblems.quoted(firstText.text));
         }
         if (kind != Kind.NUMBER) return;
+        if (given == null && declared.kind() == Kind.ANY && groups.areUnclear()) {
+            throw InputProblems.at(firstGrouped.line, InputProblems.quoted(firstGrouped.text) + " in column "
+                            + InputProblems.quoted(name) + " may be an amount, or a code such as a phone number")
+                    .hint("for amounts", "--decimal point or --decimal comma")
+                    .hint("for codes", "--text-columns " + InputProblems.quoted(name));
+        }
         if (given == null && onlyWithPoint != null && onlyWithComma != null) {
-            throw CsvProblems.at(onlyWithComma.line, "column " + CsvProblems.quoted(name) + " has "
-                            + CsvProblems.quoted(onlyWithComma.text) + " with a decimal comma, but line "
-                            + onlyWithPoint.line + " has " + CsvProblems.quoted(onlyWithPoint.text))
-                    .hint("to keep them as text", "--text-columns " + CsvProblems.quoted(name));
+            throw InputProblems.at(onlyWithComma.line, "column " + InputProblems.quoted(name) + " has "
+                            + InputProblems.quoted(onlyWithComma.text) + " with a decimal comma, but line "
+                            + onlyWithPoint.line + " has " + InputProblems.quoted(onlyWithPoint.text))
+                    .hint("to keep them as text", "--text-columns " + InputProblems.quoted(name));
         }
         Notation known = given != null ? given : provenNotation();
         if (known != null) notation = known;
         if (known != null || ambiguous == null || isPointDecimal && ambiguous.text.contains(".")) return;
-        throw CsvProblems.at(ambiguous.line, CsvProblems.quoted(ambiguous.text) + " in column "
-                        + CsvProblems.quoted(name) + " may have a decimal separator or a thousands separator")
+        throw InputProblems.at(ambiguous.line, InputProblems.quoted(ambiguous.text) + " in column "
+                        + InputProblems.quoted(name) + " may have a decimal separator or a thousands separator")
                 .hint("say which one is decimal", "--decimal point or --decimal comma");
     }
 
@@ -181,14 +193,14 @@ final class CsvColumn {
         if (kind == Kind.BOOLEAN && (isBoolean(cell) || cell.matches("[01]"))) {
             return cell.equals("1") || cell.equalsIgnoreCase("true");
         }
-        String where = CsvProblems.quoted(cell) + " in column " + CsvProblems.quoted(name);
+        String where = InputProblems.quoted(cell) + " in column " + InputProblems.quoted(name);
         if (kind != Kind.STRUCTURE) {
-            throw CsvProblems.at(line, where + " is not " + (kind == Kind.NUMBER ? "a number" : "true or false"));
+            throw InputProblems.at(line, where + " is not " + (kind == Kind.NUMBER ? "a number" : "true or false"));
         }
         try {
             return PlainJson.readRecord(cell);
         } catch (IllegalArgumentException e) {
-            throw CsvProblems.at(line, where + " is not a JSON object or list, which the schema requires");
+            throw InputProblems.at(line, where + " is not a JSON object or list, which the schema requires");
         }
     }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.records.format.DataType;
 import moldau.records.value.ExportedBytes;
 import moldau.records.value.FieldPath;
@@ -32,7 +34,8 @@ public final class CsvColumns {
     private static final Set<String> RESERVED =
             Set.of(TIMESTAMP, PARTITION, OFFSET, KEY, VALUE, NULLS, NONFINITE, HEADERS);
     private static final List<String> RECORD_PARTS = List.of(TIMESTAMP, PARTITION, OFFSET, KEY);
-    private static final int COLUMNS_MAX = 1_000;
+    /// An import takes a row of this many cells, with all additions.
+    private static final int COLUMNS_MAX = CsvRows.CELLS_MAX - (RESERVED.size() - RECORD_PARTS.size());
 
     private final Map<String, FieldPath> columns = new LinkedHashMap<>();
     /// Those of `_value`, `_nulls`, `_nonfinite` and `_headers` that are needed, which come last.
@@ -61,16 +64,24 @@ public final class CsvColumns {
     }
 
     /// Adds the columns that this record needs. All calls come before [#names].
+    ///
+    /// @throws Failure if there are too many
     public void widen(RecordFields record) {
         if (isChosen) return;
         for (String each : record.names()) {
-            if (!canBeColumn(each) || columns.size() >= COLUMNS_MAX) continue;
-            if (columns.putIfAbsent(each, FieldPath.ofValue(each)) == null) nameChars += each.length();
+            if (columns.containsKey(each) || !canBeColumn(each)) continue;
+            if (columns.size() == COLUMNS_MAX) {
+                throw Failure.of(Exit.FAILED, "M-2045 COLUMNS_DO_NOT_FIT", "the records have more fields than the "
+                                + CsvRows.CELLS_MAX + " columns of a CSV file can hold")
+                        .hint("choose the columns", "moldau consume -o csv --columns _key,_value");
+            }
+            columns.put(each, FieldPath.ofValue(each));
+            nameChars += each.length();
         }
         additions.addAll(additions(record).keySet());
     }
 
-    /// Adds `_value` for records that [#widen] will not see, which may be tombstones or have other fields.
+    /// Adds `_value` for records that [#widen] will not see, which may be tombstones or no objects.
     public void expectOthers() {
         if (!isChosen) additions.add(VALUE);
     }
@@ -94,19 +105,22 @@ public final class CsvColumns {
             List<String> nonfinite = record.names().stream().filter(it -> field(record, it) instanceof Double).toList();
             if (isPlain && !nonfinite.isEmpty()) cells.put(NONFINITE, nonfinite);
         } else {
-            // An empty cell in this column shows that a row without fields is a tombstone.
-            cells.put(VALUE, ExportedBytes.of(record.evolvedValue()));
+            cells.put(VALUE, wholeValue(record.evolvedValue()));
         }
         List<?> headers = ExportedBytes.ofHeaders(record.record().headers());
         if (headers != null) cells.put(HEADERS, headers);
         return cells;
     }
 
+    private static Object wholeValue(byte[] value) {
+        return value == null ? new CsvLine.Spelled(ExportedBytes.TOMBSTONE) : ExportedBytes.of(value);
+    }
+
     private boolean isInFields(RecordFields record) {
         for (String each : record.names()) {
             if (RESERVED.contains(each) || !columns.containsKey(each)) return false;
         }
-        // A row whose cells a program may save as empty would come back as a tombstone.
+        // A row whose cells a program may save as empty could not be imported again.
         Collection<Object> values = record.object().values();
         return !record.isMoreThanItsFields() && !values.stream().allMatch(CsvCells::looksMissing)
                 && values.stream().allMatch(each -> isPlain && each instanceof Double || ExportedCell.keeps(each));
@@ -125,9 +139,13 @@ public final class CsvColumns {
         return number == null ? text : number;
     }
 
-    /// Whether the columns can represent this record without loss. Always true if the user has chosen them.
-    public boolean holds(RecordFields record) {
-        return isChosen || additions.containsAll(cells(record).keySet());
+    /// The first column that this record needs and the header lacks. It is null if there is none, and always if the
+    /// user has chosen the columns.
+    public String lacking(RecordFields record) {
+        if (isChosen) return null;
+        for (String each : record.names()) if (!columns.containsKey(each) && canBeColumn(each)) return each;
+        for (String each : cells(record).keySet()) if (!additions.contains(each)) return each;
+        return null;
     }
 
     /// As [#additions], but `_value` stands in for a column `_nulls` that the header lacks.
@@ -158,6 +176,9 @@ public final class CsvColumns {
 
     private Object cell(RecordFields record, String name, FieldPath path) {
         if (name.equals(HEADERS)) return ExportedBytes.ofHeaders(record.record().headers());
+        // An import recognizes an export by its offsets, and only then looks for the marks of tombstones.
+        boolean isMarked = name.equals(VALUE) && record.stored().value() == null && columns.containsKey(OFFSET);
+        if (isMarked) return wholeValue(null);
         if (path.inner() == null) return path.exportedIn(record);
         return isChosen ? asDeclared(path.exportedIn(record), path, record) : field(record, name);
     }

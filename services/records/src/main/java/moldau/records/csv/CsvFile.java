@@ -20,7 +20,8 @@ import moldau.base.Utf8Text;
 import moldau.client.Event;
 import moldau.records.format.FieldType;
 import moldau.records.format.FieldType.Kind;
-import moldau.records.json.PlainJson;
+import moldau.records.input.InputProblems;
+import moldau.records.input.InputRecord;
 import moldau.records.value.ExportedBytes;
 import moldau.records.value.NumberText;
 import moldau.wire.batch.Header;
@@ -37,16 +38,8 @@ public final class CsvFile {
     private static final List<String> NOT_FIELDS =
             List.of(CsvColumns.TIMESTAMP, CsvColumns.PARTITION, CsvColumns.OFFSET, CsvColumns.KEY, CsvColumns.VALUE);
 
-    /// A row as a record.
-    ///
-    /// @param key null for none
-    /// @param timestampMs [Event#NOW] for none
-    /// @param value JSON, unless the row has a whole value; null for a tombstone
-    /// @param partition that an export names for the row; otherwise [Event#ANY]
-    public record Entry(long line, byte[] key, long timestampMs, byte[] value, List<Header> headers, int partition) {}
-
-    private final Path file;
-    private final CsvEncoding encoding;
+    private final CsvText text;
+    private final CsvOptions options;
     private final CsvLayout layout;
     private final List<String> names;
     private final List<CsvColumn> columns = new ArrayList<>();
@@ -56,7 +49,6 @@ public final class CsvFile {
     private final boolean hasIndex;
     private final boolean keepsReturns;
     private final boolean hasSchema;
-    private final CsvTimes times;
     /// The columns that the user wants as text.
     private final List<Integer> texts;
     private final int keyIndex;
@@ -70,36 +62,33 @@ public final class CsvFile {
     private final int nullsIndex;
     private final int nonfiniteIndex;
     private final int headersIndex;
-    private final boolean emptyIsTombstone;
 
-    private CsvFile(Path file, CsvEncoding encoding, CsvLayout layout, CsvOptions options,
-            Map<String, FieldType> schema) throws IOException {
-        this.file = file;
-        this.encoding = encoding;
+    private CsvFile(CsvText text, CsvLayout layout, CsvOptions options, Map<String, FieldType> schema)
+            throws IOException {
+        this.text = text;
+        this.options = options;
         this.layout = layout;
         this.names = layout.names();
         this.offsetIndex = names.indexOf(CsvColumns.OFFSET);
         this.isExport = offsetIndex >= 0;
         this.hasIndex = isExport && layout.header().cells().getFirst().isEmpty();
-        this.keepsReturns = isExport || CsvRows.endsLinesWithFeed(encoding.open(file));
+        this.keepsReturns = isExport || text.endsLinesWithFeed();
         this.nonfiniteIndex = isExport ? names.indexOf(CsvColumns.NONFINITE) : -1;
         this.nullsIndex = isExport ? names.indexOf(CsvColumns.NULLS) : -1;
         this.headersIndex = isExport ? names.indexOf(CsvColumns.HEADERS) : -1;
-        this.emptyIsTombstone = options.emptyIsTombstone();
         this.hasSchema = !schema.isEmpty();
         this.keyIndex = index(options.keyColumn(), CsvColumns.KEY);
         this.timeIndex = index(options.timeColumn(), CsvColumns.TIMESTAMP);
-        this.timePlace = timeIndex < 0 ? null : "column " + CsvProblems.quoted(names.get(timeIndex));
+        this.timePlace = timeIndex < 0 ? null : "column " + InputProblems.quoted(names.get(timeIndex));
         // Other programs, such as InfluxDB, call one of their columns `_value` too. It is then a field like the others.
         boolean hasFields = IntStream.range(0, names.size())
                 .anyMatch(i -> i != keyIndex && i != timeIndex && !NOT_FIELDS.contains(names.get(i)));
         this.valueIndex = isExport || !hasFields ? names.indexOf(CsvColumns.VALUE) : -1;
-        this.times = options.times();
         this.texts = options.textColumns().stream().map(each -> index(each, null)).toList();
         for (String each : names) {
             String field = Objects.requireNonNullElse(alike(each, schema.keySet()), each);
             if (columns.stream().anyMatch(column -> column.name.equals(field))) {
-                throw CsvProblems.of("two columns stand for the field " + CsvProblems.quoted(field));
+                throw InputProblems.of("two columns stand for the field " + InputProblems.quoted(field));
             }
             boolean isText = texts.contains(columns.size()) || !isField(each);
             columns.add(new CsvColumn(field, isText ? TEXT : schema.getOrDefault(field, UNDECLARED)));
@@ -114,15 +103,15 @@ public final class CsvFile {
     }
 
     /// @param schema the fields that the values must have; empty without a schema
-    /// @param notice is told what was guessed or skipped
+    /// @param notice is told what was skipped, and why a column is text
     /// @return null if the file has no rows
     public static CsvFile open(Path file, CsvOptions options, Map<String, FieldType> schema, Consumer<String> notice)
             throws IOException {
-        CsvEncoding encoding = CsvEncoding.of(file, options.charset());
-        CsvLayout layout = CsvLayout.of(file, encoding, options, notice);
+        var text = new CsvText(file, options.charset());
+        CsvLayout layout = CsvLayout.of(text, options, notice);
         if (layout == null) return null;
-        var csv = new CsvFile(file, encoding, layout, options, schema);
-        csv.settleTypes(options, notice);
+        var csv = new CsvFile(text, layout, options, schema);
+        csv.settleTypes(notice);
         return csv;
     }
 
@@ -140,30 +129,17 @@ public final class CsvFile {
     private int index(String given, String otherwise) {
         int index = names.indexOf(given == null ? otherwise : alike(given, names));
         if (index >= 0 || given == null) return index;
-        throw CsvProblems.of("there is no column " + CsvProblems.quoted(given))
+        throw InputProblems.of("there is no column " + InputProblems.quoted(given))
                 .hint("the columns", Printable.escape(String.join(", ", names)));
     }
 
-    private void settleTypes(CsvOptions options, Consumer<String> notice) throws IOException {
+    private void settleTypes(Consumer<String> notice) throws IOException {
         var first = new ArrayList<CsvRow>(1);
-        var unclearTimes = new ArrayList<CsvRow>(1);
-        var units = new CsvTimes.UnitReport(times, notice);
-        var overridden = new ArrayList<CsvRow>(1);
         boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.size() > 1;
         Set<String> known = Set.copyOf(names);
         CsvRow last = eachRow(row -> {
             if (isLayoutGuessed) refuseOtherHeader(row, known);
             if (first.isEmpty()) first.add(row);
-            if (timeIndex >= 0 && unclearTimes.isEmpty() && times.isUnclear(row.cells().get(timeIndex).strip())) {
-                unclearTimes.add(row);
-                notice.accept(times.unclearNotice(row.line()));
-            }
-            if (timeIndex >= 0) units.see(row.line(), timePlace, row.cells().get(timeIndex).strip());
-            if (overridden.isEmpty() && isExport && whole(row, valueIndex) != null && !isEmpty(row)) {
-                overridden.add(row);
-                notice.accept("line " + row.line() + " has its whole value in " + CsvColumns.VALUE + "; changes to the"
-                        + " fields of such rows are ignored");
-            }
             see(row);
         });
         if (hasIndex) notice.accept("the first column has no name, and is left out as the index of a data frame");
@@ -209,7 +185,7 @@ public final class CsvFile {
         };
     }
 
-    /// How the file is read: its separator, its encoding, and the types of its columns.
+    /// How the file is read: its separator, and the types of its columns.
     public String reading() {
         var byType = new LinkedHashMap<String, List<String>>();
         for (int i = 0; i < columns.size(); i++) {
@@ -219,8 +195,7 @@ public final class CsvFile {
         String types = isExport && !hasSchema ? "; types as exported" : byType.entrySet().stream()
                 .map(each -> "; " + each.getKey() + ": " + Printable.escape(String.join(", ", each.getValue())))
                 .collect(Collectors.joining());
-        return "separator " + CsvProblems.quoted(String.valueOf(layout.separator())) + ", "
-                + encoding.charset().name() + types;
+        return "separator " + InputProblems.quoted(String.valueOf(layout.separator())) + types;
     }
 
     private void refuseUnits(CsvRow first) {
@@ -228,7 +203,7 @@ public final class CsvFile {
         // A dash also stands for a quantity without a unit.
         boolean hasOnlyDashes = first.cells().stream().allMatch(each -> each.isBlank() || each.equals("-"));
         if (hasNumber || !hasOnlyDashes && columns.stream().noneMatch(each -> each.hasUnitIn(first.line()))) return;
-        throw CsvProblems.at(first.line(), "the row has text where the other rows have numbers, so it seems to name"
+        throw InputProblems.at(first.line(), "the row has text where the other rows have numbers, so it seems to name"
                         + " units or to be a second header; remove it")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
     }
@@ -236,7 +211,7 @@ public final class CsvFile {
     private void refuseTotals(CsvRow last) {
         String label = last.cells().stream().filter(each -> !each.isBlank()).findFirst().orElseThrow();
         if (!CsvTotals.isLabel(label)) return;
-        throw CsvProblems.at(last.line(), "the last row begins with " + CsvProblems.quoted(label)
+        throw InputProblems.at(last.line(), "the last row begins with " + InputProblems.quoted(label)
                         + ", so it seems to be a sum of the others; remove it")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
     }
@@ -246,7 +221,7 @@ public final class CsvFile {
         if (totals.isSuspect()) eachRow(totals::see);
         String column = totals.summedColumn();
         if (column == null) return;
-        throw CsvProblems.at(last.line(), "the last row has the sum of column " + CsvProblems.quoted(column)
+        throw InputProblems.at(last.line(), "the last row has the sum of column " + InputProblems.quoted(column)
                         + ", so it seems to be a row of totals; remove it")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
     }
@@ -257,7 +232,7 @@ public final class CsvFile {
         int count = 0;
         for (String each : row.cells()) if (known.contains(Utf8Text.withoutMark(each))) count++;
         if (count <= names.size() / 2 || row.cells().stream().distinct().count() < count) return;
-        throw CsvProblems.at(row.line(), "the row seems to be another header, with other columns than the first")
+        throw InputProblems.at(row.line(), "the row seems to be another header, with other columns than the first")
                 .hint("to import files with different columns", "name each of them: --csv FILE FILE")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
     }
@@ -265,16 +240,16 @@ public final class CsvFile {
     /// @return the last row; null if there is none
     private CsvRow eachRow(Consumer<CsvRow> reader) throws IOException {
         CsvRow last = null;
-        try (var rows = new CsvRows(encoding.open(file), layout.separator(), true, keepsReturns)) {
+        try (var rows = new CsvRows(text, layout.separator(), true, keepsReturns)) {
             if (isExport) rows.keepSpacesUnlessIn(offsetIndex);
             for (CsvRow row; (row = rows.next()) != null; ) {
                 if (row.line() <= layout.header().line() || repeatsHeader(row)) continue;
                 if (row.cells().size() < names.size() || row.width() > names.size()) {
                     int count = row.width() > names.size() ? row.width() : row.cells().size();
-                    throw CsvProblems.at(row.line(), "the row has " + count + (count == 1 ? " cell" : " cells")
+                    throw InputProblems.at(row.line(), "the row has " + count + (count == 1 ? " cell" : " cells")
                                     + ", but there are " + names.size() + " column names")
-                            .hint("cells are separated by", CsvProblems.quoted(String.valueOf(layout.separator())))
-                            .hint("the row begins with", CsvProblems.quoted(row.cells().getFirst()));
+                            .hint("cells are separated by", InputProblems.quoted(String.valueOf(layout.separator())))
+                            .hint("the row begins with", InputProblems.quoted(row.cells().getFirst()));
                 }
                 reader.accept(row);
                 last = row;
@@ -292,9 +267,20 @@ public final class CsvFile {
     }
 
     /// Reads the rows again, in their order.
-    public void forEach(Consumer<Entry> reader) throws IOException {
-        eachRow(row -> reader.accept(new Entry(
-                row.line(), whole(row, keyIndex), timestampMs(row), value(row), headers(row), partition(row))));
+    public void forEach(Consumer<InputRecord> reader) throws IOException {
+        eachRow(row -> {
+            byte[] whole = whole(row, valueIndex);
+            boolean isTombstone = isTombstone(row, whole);
+            if (whole != null && isExport) refuseChangedFields(row, isTombstone ? null : whole);
+            reader.accept(new InputRecord(row.line(), key(row), timestampMs(row), isTombstone ? null : whole,
+                    isTombstone || whole != null ? null : fields(row), headers(row), partition(row)));
+        });
+    }
+
+    private byte[] key(CsvRow row) {
+        byte[] key = whole(row, keyIndex);
+        if (key != null || options.keyColumn() == null || options.allowsMissing()) return key;
+        throw InputProblems.lacking(row.line(), "column " + InputProblems.quoted(names.get(keyIndex)));
     }
 
     private int partition(CsvRow row) {
@@ -316,9 +302,29 @@ public final class CsvFile {
                 : cell.getBytes(StandardCharsets.UTF_8);
     }
 
-    private byte[] value(CsvRow row) {
-        byte[] whole = whole(row, valueIndex);
-        if (whole != null) return whole;
+    /// A tombstone deletes its key from a compacted topic, so an empty row is one only if the user says so.
+    private boolean isTombstone(CsvRow row, byte[] whole) {
+        if (whole != null) return isExport && row.cells().get(valueIndex).equals(ExportedBytes.TOMBSTONE);
+        if (!options.emptyIsTombstone() && !isExport || !isEmpty(row)) return false;
+        if (options.emptyIsTombstone()) return true;
+        throw InputProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
+                .hint("if it is a tombstone", "--tombstone")
+                .hint("to export whole values", "add the column _value, as in select *, _value");
+    }
+
+    /// The row's whole value is what is sent, so a change to one of its other cells would be lost.
+    private void refuseChangedFields(CsvRow row, byte[] whole) {
+        WholeValue stored = WholeValue.of(whole);
+        for (int i = 0; i < columns.size(); i++) {
+            if (!isField(names.get(i)) || stored.agreesWith(names.get(i), text(row, i))) continue;
+            throw InputProblems.at(row.line(), "column " + InputProblems.quoted(names.get(i)) + " has "
+                            + InputProblems.quoted(text(row, i)) + ", which contradicts the row's " + CsvColumns.VALUE)
+                    .hint("to send the row's fields", "empty its cell in " + CsvColumns.VALUE)
+                    .hint("to send its whole value", "make the same change there, or remove the column");
+        }
+    }
+
+    private Map<String, Object> fields(CsvRow row) {
         var fields = new LinkedHashMap<String, Object>();
         List<?> nulls = listed(row, nullsIndex);
         List<?> nonfinite = listed(row, nonfiniteIndex);
@@ -330,15 +336,7 @@ public final class CsvFile {
             boolean isKept = value != null || isNull || !hasSchema && !isExport || columns.get(i).needsNull();
             if (isKept) fields.put(columns.get(i).name, value);
         }
-        boolean isEmpty = isEmpty(row);
-        if (isEmpty && (emptyIsTombstone || isExport && valueIndex >= 0)) return null;
-        if (isEmpty && isExport) {
-            // A tombstone would delete its key from a compacted topic.
-            throw CsvProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
-                    .hint("if it is a tombstone", "--tombstone")
-                    .hint("to export whole values", "add the column _value, as in select *, _value");
-        }
-        return PlainJson.writeRecord(fields).getBytes(StandardCharsets.UTF_8);
+        return fields;
     }
 
     /// @param wasNonfinite whether the field was NaN or infinite when it was exported. pandas saves NaN as nothing.
@@ -365,7 +363,7 @@ public final class CsvFile {
         String cell = index < 0 ? "" : text(row, index);
         if (cell.isEmpty()) return List.of();
         if (ExportedCell.value(cell, false) instanceof List<?> list) return list;
-        throw CsvProblems.at(row.line(), names.get(index) + " must be a list of names in JSON");
+        throw InputProblems.at(row.line(), names.get(index) + " must be a list of names in JSON");
     }
 
     private List<Header> headers(CsvRow row) {
@@ -373,7 +371,7 @@ public final class CsvFile {
         try {
             return cell.isEmpty() ? List.of() : ExportedBytes.headers(cell);
         } catch (IllegalArgumentException e) {
-            throw CsvProblems.at(row.line(), CsvColumns.HEADERS + ": " + Printable.escape(e.getMessage()));
+            throw InputProblems.at(row.line(), CsvColumns.HEADERS + ": " + Printable.escape(e.getMessage()));
         }
     }
 
@@ -385,6 +383,8 @@ public final class CsvFile {
 
     private long timestampMs(CsvRow row) {
         String cell = timeIndex < 0 ? "" : row.cells().get(timeIndex).strip();
-        return cell.isEmpty() ? Event.NOW : times.timestampMs(row.line(), timePlace, cell);
+        if (!cell.isEmpty()) return options.times().timestampMs(row.line(), timePlace, cell);
+        if (options.timeColumn() == null || options.allowsMissing()) return Event.NOW;
+        throw InputProblems.lacking(row.line(), timePlace);
     }
 }

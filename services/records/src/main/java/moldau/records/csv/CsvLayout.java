@@ -1,9 +1,6 @@
 package moldau.records.csv;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.base.failure.Failure;
+import moldau.records.input.InputProblems;
 
 /// Where the table is in a file: what separates its cells, and which row has its column names.
 ///
@@ -22,8 +20,6 @@ record CsvLayout(char separator, CsvRow header) {
     private static final String SEPARATORS = "\t;|,";
     private static final int SAMPLE_ROWS = 100;
     private static final int SAMPLE_CHARS = 1 << 20;
-    /// Excel reads such a first line as the name of the separator.
-    private static final String SEPARATOR_LINE = "sep=";
     private static final String NUMBER_OR_TIME = "[-+]?\\d[\\d.,:/T -]*Z?";
     /// A column name as programs write it.
     private static final Pattern NAME = Pattern.compile("[a-z][a-z_]*");
@@ -32,18 +28,17 @@ record CsvLayout(char separator, CsvRow header) {
 
     /// @param notice is told of lines that are skipped
     /// @return null if the file has no rows
-    static CsvLayout of(Path file, CsvEncoding encoding, CsvOptions options, Consumer<String> notice)
-            throws IOException {
-        char declared = declaredSeparator(file, encoding);
+    static CsvLayout of(CsvText text, CsvOptions options, Consumer<String> notice) throws IOException {
+        char declared = CsvRows.declaredSeparator(text);
         char separator = options.separator() != 0 ? options.separator() : declared;
-        if (separator == 0) separator = detectSeparator(file, encoding, options.headerLine());
+        if (separator == 0) separator = detectSeparator(text, options.headerLine());
         int firstLine = Math.max(options.headerLine(), declared == 0 ? 1 : 2);
         if (!options.names().isEmpty()) {
             return new CsvLayout(separator, new CsvRow(firstLine - 1, options.names(), null));
         }
-        List<CsvRow> sample = sample(encoding.open(file), separator, firstLine);
+        List<CsvRow> sample = sample(text, separator, firstLine);
         if (options.headerLine() > 0 && (sample.isEmpty() || sample.getFirst().line() != options.headerLine())) {
-            throw CsvProblems.at(options.headerLine(), "--header-line names this line, but no row begins in it");
+            throw InputProblems.at(options.headerLine(), "--header-line names this line, but no row begins in it");
         }
         if (sample.isEmpty()) return null;
         CsvRow header = options.headerLine() > 0 ? sample.getFirst() : findHeader(sample);
@@ -53,20 +48,12 @@ record CsvLayout(char separator, CsvRow header) {
         return new CsvLayout(separator, header);
     }
 
-    private static char declaredSeparator(Path file, CsvEncoding encoding) throws IOException {
-        var start = new char[SEPARATOR_LINE.length() + 2];
-        try (Reader text = new BufferedReader(encoding.open(file))) {
-            boolean isDeclared = text.read(start) > 0 && new String(start).matches(SEPARATOR_LINE + "[^\"][\r\n]");
-            return isDeclared ? start[SEPARATOR_LINE.length()] : 0;
-        }
-    }
-
     /// The separator that splits the most rows into one and the same number of cells.
-    private static char detectSeparator(Path file, CsvEncoding encoding, int firstLine) throws IOException {
+    private static char detectSeparator(CsvText text, int firstLine) throws IOException {
         char best = ',';
         long bestCount = 0;
         for (char each : SEPARATORS.toCharArray()) {
-            List<CsvRow> rows = sample(encoding.open(file), each, firstLine);
+            List<CsvRow> rows = sample(text, each, firstLine);
             long count = rows.stream().filter(row -> row.cells().size() > 1 && !hasStrayQuote(row))
                     .collect(Collectors.groupingBy(row -> row.cells().size(), Collectors.counting()))
                     .entrySet().stream().map(Map.Entry::getValue).max(Comparator.naturalOrder()).orElse(0L);
@@ -87,7 +74,7 @@ record CsvLayout(char separator, CsvRow header) {
         return false;
     }
 
-    private static List<CsvRow> sample(Reader text, char separator, int firstLine) throws IOException {
+    private static List<CsvRow> sample(CsvText text, char separator, int firstLine) throws IOException {
         var sample = new ArrayList<CsvRow>();
         try (var rows = new CsvRows(text, separator, false, false)) {
             long chars = 0;
@@ -106,23 +93,28 @@ record CsvLayout(char separator, CsvRow header) {
     /// The first row that is neither a title nor a comment.
     private static CsvRow findHeader(List<CsvRow> sample) {
         int usual = usualFilling(sample);
+        CsvRow doubtful = null;
         for (CsvRow row : sample) {
             // The fields of an export may have any names.
             if (row.cells().contains(CsvColumns.OFFSET)) return row;
             boolean isComment = row.cells().getFirst().matches("(?s)#(\\s.*)?") && row.filled() != usual;
-            if (isComment || usual > 1 && row.filled() <= Math.max(1, usual / 2)) continue;
+            if (isComment) continue;
             // Data frames leave the name of their index column empty.
             int named = row.filled() + (row.cells().getFirst().isEmpty() ? 1 : 0);
+            if (usual > 1 && row.filled() <= Math.max(1, usual / 2)) {
+                // A spreadsheet pads a title to the width of the table, but fills only one cell, or one after a label.
+                boolean isTitle = row.filled() == 1 && named < usual && !row.cells().getFirst().matches("\\d+")
+                        || row.cells().getFirst().endsWith(":");
+                if (!isTitle && doubtful == null && row.cells().size() >= usual) doubtful = row;
+                continue;
+            }
+            if (doubtful != null) throw titleOrHeader(doubtful, row);
             if (named < usual) throw noHeader(row, "it has " + row.filled() + " names for " + usual + " columns");
             for (String each : row.cells()) {
-                if (each.matches(NUMBER_OR_TIME)) throw noHeader(row, CsvProblems.quoted(each) + " looks like data");
+                if (each.matches(NUMBER_OR_TIME)) throw noHeader(row, InputProblems.quoted(each) + " looks like data");
             }
             List<CsvRow> below = sample.subList(sample.indexOf(row) + 1, sample.size());
-            if (isTitleAbove(row, below)) {
-                throw CsvProblems.at(row.line(), "this row may be a title, or the column names")
-                        .hint("if it is a title", "--header-line " + below.getFirst().line())
-                        .hint("if it has the column names", "--header-line " + row.line());
-            }
+            if (isTitleAbove(row, below)) throw titleOrHeader(row, below.getFirst());
             return row;
         }
         throw noHeader(sample.getFirst(), "it looks like a comment");
@@ -155,8 +147,14 @@ record CsvLayout(char separator, CsvRow header) {
         return sample.stream().filter(row -> row.cells().size() == size).mapToInt(CsvRow::filled).max().orElseThrow();
     }
 
+    private static Failure titleOrHeader(CsvRow row, CsvRow next) {
+        return InputProblems.at(row.line(), "this row may be a title, or the column names")
+                .hint("if it is a title", "--header-line " + next.line())
+                .hint("if it has the column names", "--header-line " + row.line());
+    }
+
     private static Failure noHeader(CsvRow row, String why) {
-        return CsvProblems.at(row.line(), "this row does not look like the column names: " + why)
+        return InputProblems.at(row.line(), "this row does not look like the column names: " + why)
                 .hint("to say which line has them", "--header-line " + row.line())
                 .hint("if the file has none", "--columns NAME,NAME,...")
                 .hint("if its cells are split wrongly", "--separator ';'");
@@ -169,7 +167,7 @@ record CsvLayout(char separator, CsvRow header) {
         for (String cell : header.cells().subList(0, header.width())) {
             String name = cell.isBlank() ? "column" + (names.size() + 1) : CsvLine.original(cell.strip());
             if (!seen.add(name)) {
-                throw CsvProblems.at(Math.max(1, header.line()), "two columns are called " + CsvProblems.quoted(name))
+                throw InputProblems.at(Math.max(1, header.line()), "two columns are called " + InputProblems.quoted(name))
                         .hint("to import both", "rename one of them");
             }
             names.add(name);

@@ -16,7 +16,7 @@ public final class CsvLine {
     private static final Pattern LOOKS_TYPED = Pattern.compile("(?i)[-−(]?[\\d.'’ \\u00a0\\u202f０-９．，]*"
             + "(?:(?<=\\d)e[-+]?\\d+)?[-)]?|true|false|null|\\\\N|#?N/A|NA|NaN|[-+]?inf(?:inity)?");
 
-    /// A number that is written as it stands, such as `-inf`.
+    /// A number or a mark that is written as it stands, such as `-inf`.
     public record Spelled(String number) {}
 
     /// An object or a list that is written already.

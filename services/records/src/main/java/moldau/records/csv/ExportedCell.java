@@ -70,7 +70,8 @@ public final class ExportedCell {
         return isStructure(text.substring(start));
     }
 
-    private static Object structure(String text) {
+    /// @return null unless the text is an object or a list
+    static Object structure(String text) {
         try {
             return text.startsWith("{") || text.startsWith("[") ? PlainJson.read(text) : null;
         } catch (IllegalArgumentException e) {

@@ -6,8 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// The unit of a numeric timestamp since 1970. Code that guesses the unit from the number's magnitude has to tell the
-/// user.
+/// The unit of a numeric timestamp since 1970.
 public enum EpochUnit {
     SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS;
 

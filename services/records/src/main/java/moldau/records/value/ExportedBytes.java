@@ -14,6 +14,9 @@ import moldau.wire.batch.SchemaMark;
 /// A key, a whole value or the headers in a CSV export, written so that an import gives the same bytes. Binary data is
 /// `\x00ff`, as in PostgreSQL, because many texts begin with `0x`. A text that looks so gets an apostrophe.
 public final class ExportedBytes {
+    /// The whole value of a tombstone, which is PostgreSQL's null. An empty cell could be the result of an edit.
+    public static final String TOMBSTONE = "\\N";
+
     private static final String PREFIX = "\\x";
 
     private ExportedBytes() {}
@@ -22,7 +25,8 @@ public final class ExportedBytes {
     public static String of(byte[] bytes) {
         if (bytes == null) return null;
         String text = ByteText.text(bytes);
-        if (text == null || text.indexOf(0) >= 0) return PREFIX + HexFormat.of().formatHex(bytes);
+        boolean isText = text != null && text.indexOf(0) < 0 && !text.equals(TOMBSTONE);
+        if (!isText) return PREFIX + HexFormat.of().formatHex(bytes);
         return looksBinary(text) ? "'" + text : text;
     }
 

@@ -10,22 +10,31 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.HashSet;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.records.format.DataType;
 import moldau.records.format.EpochUnit;
+import moldau.records.format.SchemaType;
 import moldau.records.format.TimeText;
 
 /// Fits what people and programs write to the times and floats of a schema. Times are read by [TimeText]. Numbers for
 /// times are checked, because Avro would read any number in the field's own unit, so that Unix seconds would become a
-/// day in January 1970. Not thread-safe.
-public final class InputValues {
+/// day in January 1970.
+///
+/// @param unit what the user says that the numbers count; null if they have not said it
+/// @param zone of the times that name none; null if the user has not said it, which means UTC in a file
+/// @param isOfFile false for the callers of a service, who have no options, and so must give an instant its offset
+public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
+    public static final InputValues OF_SERVICE = new InputValues(null, null, false);
+
+    /// Spreadsheets count days from this one.
+    private static final LocalDate SHEET_EPOCH = LocalDate.of(1899, 12, 30);
+    private static final int SHEET_YEAR_MIN = 2000;
+    private static final int SHEET_YEAR_MAX = 2039;
     private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(LocalDate.of(9999, 12, 31).toEpochDay());
     /// Databases use this number of days for an infinite date.
     private static final BigDecimal NEVER = BigDecimal.valueOf(Integer.MAX_VALUE);
@@ -33,57 +42,46 @@ public final class InputValues {
     /// The spelling that all three formats take, unless it lacks an offset that the format needs.
     private static final Pattern STANDARD = Pattern.compile(".{10}T\\d\\d:\\d\\d:[\\d.]+(?:Z|[-+]\\d\\d:\\d\\d)?");
 
-    private final EpochUnit given;
-    private final ZoneId zone;
-    private final Consumer<String> notice;
-    private final Set<String> reported = new HashSet<>();
-    private final Set<String> zoned = new HashSet<>();
-
-    /// @param given what the user says that the numbers count; null if they have not said it
-    /// @param notice is told once for each field how its times are read. If it is null, a time whose offset is in
-    ///     doubt is refused.
-    public InputValues(EpochUnit given, Consumer<String> notice) {
-        this(given, null, notice);
+    /// @param value as [moldau.records.json.PlainJson] represents values
+    /// @return a copy, with ISO 8601 in place of other spellings, and of the numbers whose unit is given
+    /// @throws IllegalArgumentException if a time is refused
+    public Object checked(Object value, DataType type, SchemaType format) {
+        return checked(value, type, "", format);
     }
 
-    /// @param zone of the times that name none; null if the user has not said it, which means UTC
-    public InputValues(EpochUnit given, ZoneId zone, Consumer<String> notice) {
-        this.zone = zone;
-        this.given = given;
-        this.notice = notice;
-    }
-
-    /// @param value as [moldau.records.json.PlainJson] has read it; its maps and lists are changed
-    /// @param keepsText whether the format stores a time as text, which need not have an offset
-    /// @return the value, with ISO 8601 in place of other spellings, and of the numbers whose unit is given
-    /// @throws IllegalArgumentException if a number is refused
-    Object checked(Object value, DataType type, boolean keepsText) {
-        return checked(value, type, "", keepsText);
-    }
-
-    @SuppressWarnings("unchecked")
-    private Object checked(Object value, DataType type, String path, boolean keepsText) {
+    private Object checked(Object value, DataType type, String path, SchemaType format) {
         if (type == DataType.Simple.ANY) return value;
-        if (value instanceof Map<?, ?> map) {
-            ((Map<String, Object>) map).replaceAll((name, each) -> checked(each, type.field(name),
-                    (path.isEmpty() ? "" : path + ".") + (type.element() == DataType.Simple.ANY ? name : "*"),
-                    keepsText));
-        } else if (value instanceof List<?> list) {
-            ((List<Object>) list).replaceAll(each -> checked(each, type.element(), path + ".*", keepsText));
-        } else if (value instanceof String text && !type.branches().contains(DataType.Simple.TEXT)) {
-            return spelled(text, type, path.isEmpty() ? "it" : path, keepsText);
-        } else if (value instanceof BigDecimal number && type.branches().stream().noneMatch(DataType::isNumber)) {
-            String field = path.isEmpty() ? "it" : Printable.escape(path);
+        if (value instanceof Map<?, ?> map) return fields(map, type, path, format);
+        if (value instanceof List<?> list) {
+            return list.stream().map(each -> checked(each, type.element(), path + ".*", format)).toList();
+        }
+        if (value instanceof String text && !type.branches().contains(DataType.Simple.TEXT)) {
+            return spelled(text, type, path, format == SchemaType.JSON);
+        }
+        if (value instanceof BigDecimal number && type.branches().stream().noneMatch(DataType::isNumber)) {
             for (DataType each : type.branches()) {
-                if (each == DataType.Simple.DATE) return date(number, field);
+                if (each == DataType.Simple.DATE) return date(number, path);
                 if (each instanceof DataType.Time time && time.kind() != DataType.Time.Kind.TIME_OF_DAY) {
-                    return timestamp(number, time, field);
+                    return timestamp(number, time, path);
                 }
             }
         }
         return value;
     }
 
+    private Object fields(Map<?, ?> fields, DataType type, String path, SchemaType format) {
+        var checked = new LinkedHashMap<>();
+        fields.forEach((name, each) -> {
+            DataType declared = type.field((String) name);
+            // Avro's JSON wraps the value of a union in an object that names its branch.
+            boolean isBranch = format == SchemaType.AVRO && declared == DataType.Simple.ANY;
+            checked.put(name, isBranch ? checked(each, type, path, format)
+                    : checked(each, declared, (path.isEmpty() ? "" : path + ".") + name, format));
+        });
+        return checked;
+    }
+
+    /// @param keepsText whether the format stores a time as text, which need not have an offset
     private Object spelled(String text, DataType type, String path, boolean keepsText) {
         if (type == DataType.Simple.DOUBLE || type == DataType.Simple.FLOAT) {
             return NumberText.notFinite(text) instanceof Double number ? number : text;
@@ -101,58 +99,58 @@ public final class InputValues {
         if (kind != DataType.Time.Kind.INSTANT || keepsText && zone == null) {
             return isStandard ? text : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);
         }
-        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(inZone(time.toLocalDateTime(), path));
+        if (!isOfFile) throw refusal(path, "needs an offset from UTC, such as Z");
+        try {
+            return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(inZone(time.toLocalDate(),
+                    TimeText.isDate(text) ? null : time.toLocalTime(), zone == null ? ZoneOffset.UTC : zone));
+        } catch (IllegalArgumentException doubt) {
+            throw refusal(path, doubt.getMessage());
+        }
     }
 
-    private ZonedDateTime inZone(LocalDateTime time, String path) {
-        String field = Printable.escape(path);
-        if (zone == null) {
-            if (notice == null) throw new IllegalArgumentException(field + " needs an offset from UTC, such as Z");
-            if (zoned.add(field)) {
-                notice.accept(field + " has times without an offset, which are read as UTC; --time-zone names another");
-            }
-            return time.atZone(ZoneOffset.UTC);
-        }
-        if (zone.getRules().getValidOffsets(time).size() != 1 && zoned.add(field)) {
-            String doubt = field + " has " + time + ", which " + zone + " repeats or skips when its clocks change";
-            if (notice == null) throw new IllegalArgumentException(doubt);
-            notice.accept("warning: " + doubt + "; such times get the offset from before the change");
-        }
-        return time.atZone(zone);
+    /// @param time null for the start of the day
+    /// @throws IllegalArgumentException if the zone's clocks show this time twice or never
+    public static ZonedDateTime inZone(LocalDate day, LocalTime time, ZoneId zone) {
+        if (time == null) return day.atStartOfDay(zone);
+        ZoneOffsetTransition change = zone.getRules().getTransition(day.atTime(time));
+        if (change == null) return day.atTime(time).atZone(zone);
+        throw new IllegalArgumentException("is " + day + " " + time + ", which " + zone
+                + (change.isGap() ? " skips" : " repeats") + " when its clocks change; give that time its offset, "
+                + change.getOffsetBefore() + " or " + change.getOffsetAfter() + ", or name one as --time-zone");
     }
 
-    private Object timestamp(BigDecimal number, DataType.Time type, String field) {
+    private Object timestamp(BigDecimal number, DataType.Time type, String path) {
         EpochUnit own = EpochUnit.withDigits(type.digits());
-        if (given != null) {
-            Instant time = given.time(number);
-            if (time == null && given == own) return number;
-            if (time == null) throw new IllegalArgumentException(field + ": " + number + " " + given + " are too many");
-            return type.kind() == DataType.Time.Kind.INSTANT ? time.toString()
-                    : LocalDateTime.ofInstant(time, ZoneOffset.UTC).toString();
+        if (unit == null) {
+            String doubt = own.doubtAbout(number);
+            if (doubt == null) return number;
+            throw refusal(path, "counts " + own + ", and " + doubt + "; write it in ISO 8601"
+                    + (isOfFile ? ", or name its unit with --time-unit" : ""));
         }
-        String doubt = own.doubtAbout(number);
-        if (doubt != null) {
-            throw new IllegalArgumentException(field + ": " + doubt
-                    + "; write it in ISO 8601, or name its unit with moldau produce --time-unit");
-        }
-        if (EpochUnit.likelyOf(number) != own) {
-            report(field, number, own.toString(), Objects.toString(own.time(number), "thousands of years away"));
-        }
-        return number;
+        Instant time = unit.time(number);
+        if (time == null && unit == own) return number;
+        if (time == null) throw refusal(path, "is a time, and " + number + " " + unit + " are too many");
+        return type.kind() == DataType.Time.Kind.INSTANT ? time.toString()
+                : LocalDateTime.ofInstant(time, ZoneOffset.UTC).toString();
     }
 
-    private Object date(BigDecimal number, String field) {
-        if (number.abs().compareTo(DAYS_MAX) <= 0) {
-            report(field, number, "days", LocalDate.ofEpochDay(number.longValue()).toString());
-        } else if (number.abs().compareTo(NEVER) != 0 && number.compareTo(NEVER.add(BigDecimal.ONE).negate()) != 0) {
-            throw new IllegalArgumentException(field + " is a date, and " + number
-                    + " days from 1970 are thousands of years; write it like 2026-03-04");
+    private Object date(BigDecimal number, String path) {
+        if (number.abs().compareTo(NEVER) == 0 || number.compareTo(NEVER.add(BigDecimal.ONE).negate()) == 0) {
+            return number;
         }
-        return number;
+        if (number.abs().compareTo(DAYS_MAX) > 0) {
+            throw refusal(path, "is a date, and " + number + " days from 1970 are thousands of years; write it like"
+                    + " 2026-03-04");
+        }
+        LocalDate inSheet = SHEET_EPOCH.plusDays(number.longValue());
+        boolean mayBeOfSheet = inSheet.getYear() >= SHEET_YEAR_MIN && inSheet.getYear() <= SHEET_YEAR_MAX;
+        if (!mayBeOfSheet || !isOfFile || unit != null) return number;
+        throw refusal(path, "is a date, and " + number + " is " + inSheet + " in a spreadsheet, but "
+                + LocalDate.ofEpochDay(number.longValue()) + " in days since 1970; write the date, or add --time-unit"
+                + " to say that numbers count from 1970");
     }
 
-    private void report(String field, BigDecimal number, String unit, String result) {
-        if (notice == null || !reported.add(field)) return;
-        notice.accept(field + " counts " + unit + " since 1970 by its schema, so " + number + " is " + result);
+    private static IllegalArgumentException refusal(String path, String why) {
+        return new IllegalArgumentException((path.isEmpty() ? "it" : Printable.escape(path)) + " " + why);
     }
 }

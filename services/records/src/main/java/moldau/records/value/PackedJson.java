@@ -39,11 +39,11 @@ public final class PackedJson {
     private PackedJson() {}
 
     public static RecordEncoder cbor() {
-        return json -> Cbor.write(narrowed(PlainJson.readRecord(json)));
+        return value -> Cbor.write(narrowed(value));
     }
 
     public static RecordEncoder messagePack() {
-        return json -> Msgpack.write(narrowed(PlainJson.readRecord(json)));
+        return value -> Msgpack.write(narrowed(value));
     }
 
     /// Decodes the bytes as CBOR or MessagePack. Returns null if they are neither.

@@ -12,20 +12,26 @@ import moldau.records.subject.SubjectNames;
 import moldau.records.subject.SubjectVersion;
 import moldau.wire.batch.SchemaMark;
 
-/// Encodes JSON as a key or a value, as a serializer would.
+/// Encodes a typed value, or JSON, as a key or a value, as a serializer would.
 @FunctionalInterface
 public interface RecordEncoder {
+    /// @param value as [PlainJson] represents values
     /// @throws IllegalArgumentException saying where it does not fit
-    byte[] encode(String json);
+    byte[] encodeValue(Object value);
+
+    /// As [#encodeValue], for a value that is text yet.
+    default byte[] encode(String json) {
+        return encodeValue(PlainJson.readRecord(json));
+    }
 
     /// The outermost fields that its schema declares; empty if it has no schema.
     default Map<String, FieldType> fields() {
         return Map.of();
     }
 
-    /// Creates an encoder that gives no notices about numeric times, for a caller that shows the record afterwards.
+    /// Creates the encoder of a service.
     static RecordEncoder of(SchemaLookup registry, String schema, String message) {
-        return of(registry, schema, message, new InputValues(null, null));
+        return of(registry, schema, message, InputValues.OF_SERVICE);
     }
 
     /// @param schema `SUBJECT` for its latest version, `SUBJECT@3`, or an id
@@ -46,13 +52,18 @@ public interface RecordEncoder {
             String message, InputValues times) {
         ParsedSchema parsed = registry.parse(definition, context);
         DataType type = parsed.type(message);
-        boolean isJson = definition.type().equals(SchemaType.JSON.name());
+        SchemaType format = SchemaType.named(definition.type());
         return new RecordEncoder() {
             @Override
+            public byte[] encodeValue(Object value) {
+                Object fitted = !parsed.isString() ? times.checked(value, type, format)
+                        : value instanceof String ? value : PlainJson.writeRecord(value);
+                return SchemaMark.before(id, parsed.encode(fitted, message));
+            }
+
+            @Override
             public byte[] encode(String json) {
-                Object value = parsed.isString() ? json
-                        : times.checked(PlainJson.readRecord(json), type, isJson);
-                return SchemaMark.before(id, parsed.encode(value, message));
+                return encodeValue(parsed.isString() ? json : PlainJson.readRecord(json));
             }
 
             @Override

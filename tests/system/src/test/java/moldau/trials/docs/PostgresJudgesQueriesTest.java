@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -114,14 +115,14 @@ class PostgresJudgesQueriesTest {
     /// A record is spoiled by a text in the place of a time or a number, or by being cut off.
     private void write(TimesTable table, boolean isSpoiled) {
         assertEquals(0, moldau("", "topic", "create", table.name, "-p", "1").exit);
-        RecordEncoder encoder = json -> json.getBytes(StandardCharsets.UTF_8);
+        Function<String, byte[]> encoder = json -> json.getBytes(StandardCharsets.UTF_8);
         if (table.hasSchema) {
             assertEquals(0, moldau(table.avroSchema(), "schema", "add", table.name + "-value", "-").exit);
             var registry = new RegistryClient(new RemoteRegistry(node.consoleAddress().orElseThrow()));
-            encoder = RecordEncoder.of(registry, table.name + "-value", null);
+            encoder = RecordEncoder.of(registry, table.name + "-value", null)::encode;
         }
         boolean isCut = isSpoiled && random.nextInt(3) == 0;
-        var values = new ArrayList<>(table.records(isSpoiled && !isCut).stream().map(encoder::encode).toList());
+        var values = new ArrayList<>(table.records(isSpoiled && !isCut).stream().map(encoder).toList());
         if (isCut) values.set(3, Arrays.copyOf(values.get(3), values.get(3).length / 2));
         try (Producer producer = Producer.open(node.clientSettings())) {
             var sent = values.stream().map(each -> producer.send(Event.of(table.name, null, each))).toList();

@@ -286,7 +286,7 @@ class ConsoleReadingTest {
     }
 
     @Test
-    void anExportSaysWhatAnOpenTransactionHoldsBack() throws Exception {
+    void anExportIsRefusedWhileAnOpenTransactionHidesCommittedRecords() throws Exception {
         create("held", "first");
         try (Producer open = Producer.open(Map.of("bootstrap.servers", broker.bootstrapServers(),
                 "transactional.id", "open", "transaction.timeout.ms", "600000"))) {
@@ -294,16 +294,12 @@ class ConsoleReadingTest {
             open.send(Event.of("held", null, "undecided".getBytes(UTF_8))).join();
             write("held", "behind");
 
-            String gap = "The export lacks up to 2 records in or behind an open transaction.";
-            HttpResponse<String> partial = ask("/topics/held/export");
-            assertEquals(List.of(gap), partial.headers().allValues("Moldau-Partial"));
-            assertTrue(partial.headers().allValues("Content-Disposition").toString().contains("held.partial.csv"));
-            assertEquals(gap, get("/topics/held/export?dry=true").at("/gaps/0").asText());
+            HttpResponse<String> refused = ask("/topics/held/export");
+            assertEquals(409, refused.statusCode());
+            assertTrue(refused.body().contains("held-0: they lie behind the transaction at offset 1"), refused.body());
             open.commitTransaction();
         }
-        await(0, () -> get("/topics/held/export?dry=true").get("gaps").size());
-        HttpResponse<String> whole = ask("/topics/held/export");
-        assertTrue(whole.body().contains("behind") && whole.headers().firstValue("Moldau-Partial").isEmpty());
+        assertTrue(ask("/topics/held/export").body().contains("behind"));
     }
 
     @Test

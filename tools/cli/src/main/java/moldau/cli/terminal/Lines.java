@@ -48,7 +48,7 @@ public final class Lines {
                 add(b);
             }
         } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the input cannot be read: " + e.getMessage());
+            throw unreadable(e);
         }
         return line.size() == 0 ? null : whole();
     }
@@ -98,6 +98,23 @@ public final class Lines {
         byte[] bytes = line.toByteArray();
         boolean hasReturn = bytes.length > 0 && bytes[bytes.length - 1] == '\r';
         return hasReturn ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
+    }
+
+    /// Waits until the input goes on or ends, and returns the start of what has arrived, without consuming it.
+    public byte[] peek() {
+        try {
+            in.mark(BUFFER_SIZE);
+            var next = new byte[BUFFER_SIZE / 2];
+            int count = Math.max(0, in.read(next));
+            in.reset();
+            return Arrays.copyOf(next, count);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static Failure unreadable(IOException e) {
+        return Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the input cannot be read: " + e.getMessage());
     }
 
     /// Whether the next line may make us wait for whoever writes it.

@@ -28,6 +28,12 @@ public record Terminal(
         this(in, out, err, environment, inIsPerson, outIsPerson, errIsPerson, null);
     }
 
+    /// The same, but what is said beside the output goes nowhere.
+    public Terminal withoutErr() {
+        var nowhere = new PrintStream(OutputStream.nullOutputStream());
+        return new Terminal(in, out, nowhere, environment, inIsPerson, outIsPerson, false, world);
+    }
+
     /// Of this process. The launcher asked the shell what is a terminal (`moldau.tty` has a letter
     /// of `ioe` for each that is): asking the JDK loads a line editor.
     public static Terminal ofProcess() {

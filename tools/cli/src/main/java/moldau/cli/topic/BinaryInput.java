@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.cli.terminal.Lines;
 import moldau.cli.topic.InputFiles.LineBreaks;
 
 /// Recognizes an input that is no text. Cut at its line breaks, it would become records that nobody can read.
@@ -42,11 +43,6 @@ final class BinaryInput {
 
     private BinaryInput() {}
 
-    /// The name of the known binary format that an input begins as; null for none.
-    static String format(byte[] start) {
-        return kind(start) instanceof Kind kind ? kind.name : null;
-    }
-
     /// Refuses an input that begins as a known binary format does.
     ///
     /// @param name null for standard input
@@ -70,8 +66,23 @@ final class BinaryInput {
         if (kind(start) != null) {
             if (breaks.get() != LineBreaks.NONE) refuseFormat(start, name);
         } else if (isData(characters(start)) && breaks.get() == LineBreaks.ONLY_INSIDE) {
-            throw refusal(name, "binary data").hint("to cut it at line breaks all the same", "-D '\\n'");
+            throw dataRefusal(name);
         }
+    }
+
+    /// As [#refuseLines], for a pipe, of which only the first line and what has arrived with it can be examined.
+    ///
+    /// @param isPlain whether each line is to be a value as it is
+    static void refusePiped(byte[] first, Lines rest, boolean isPlain, String name) {
+        boolean isBinary = kind(first) != null || isPlain && isData(characters(first));
+        byte[] next = isBinary || !rest.mayWait() ? rest.peek() : new byte[0];
+        if (next.length == 0) return;
+        refuseFormat(first, name);
+        if (isPlain && isData(characters(first) + "\n" + characters(next))) throw dataRefusal(name);
+    }
+
+    private static Failure dataRefusal(String name) {
+        return refusal(name, "binary data").hint("to cut it at line breaks all the same", "-D '\\n'");
     }
 
     /// @param name null for standard input
@@ -82,17 +93,9 @@ final class BinaryInput {
                 .hint("to send it as one record", "--whole");
     }
 
-    /// Lines that all begin with a zero byte are records of a registry's serializer.
+    /// Lines that begin with a zero byte are records of a registry's serializer.
     private static boolean isData(String text) {
-        return text.indexOf(0) >= 0 && CONTROL.matcher(text).find()
-                && !(text.contains("\n") && Stream.of(text.split("\n")).allMatch(each -> each.startsWith("\0")));
-    }
-
-    /// A pipe cannot be examined before its lines are sent, so there such a line gets only a notice.
-    static boolean hasZeroInside(byte[] line) {
-        if (line.length == 0 || line[0] == 0) return false;
-        for (byte each : line) if (each == 0) return true;
-        return false;
+        return CONTROL.matcher(text).find() && Stream.of(text.split("\n")).anyMatch(each -> each.indexOf(0) > 0);
     }
 
     private static String characters(byte[] bytes) {

@@ -8,30 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.failure.Exit;
-import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
 import moldau.client.RebalanceListener;
-import moldau.client.Received;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.consumer.PlainConsumer;
 import moldau.records.condition.SearchBounds;
-import moldau.records.subject.RegistryError;
-import moldau.wire.Errors;
 
 /// `moldau consume TOPIC...`: prints events, from an offset on or as a member of a group.
 public final class Consume {
-    private static final Duration WAIT = Duration.ofMillis(500);
-    private static final Duration JOINING_WAIT = Duration.ofMillis(20);
-    private static final String OFFSET_RESET = "auto.offset.reset";
+    static final String OFFSET_RESET = "auto.offset.reset";
 
     private Consume() {}
 
@@ -44,7 +36,7 @@ public final class Consume {
                 .value("-o,--offset,--output", "offset|json|csv",
                         "where to read: start, end, 42, -10, +5, 100:200, :end, @-5m or @2026-11-01; the value json"
                                 + " prints one line of JSON for each record, and csv a table of decoded records")
-                .value("--columns", "a,b.c", "with -o csv: the fields to print (default: those of the first records)")
+                .value("--columns", "a,b.c", "with -o csv: the fields to print (default: all)")
                 .flag("--plain", "with -o csv: put no apostrophe before texts that a spreadsheet would run as formulas")
                 .value("-n,--max", "count", "stop after this many records")
                 .flag("--exit", "stop at the current end of the partitions")
@@ -114,7 +106,10 @@ public final class Consume {
         var settings = new HashMap<String, String>();
         Session.choose(settings, given, "--committed", "isolation.level", "read_committed");
         try (Stopping stopping = Stopping.onSignal()) {
-            var reading = new Reading(terminal, printer, stopping, max);
+            var reading = new Reading(terminal, cluster, printer, stopping, max);
+            // What is to be said about a record is said when it is printed.
+            reading.findColumnsWith(settings,
+                    () -> printer.columnFinder(new Decoding(terminal.withoutErr(), given, cluster)));
             if (given.has("--group")) asMember(reading, given, cluster, wanted, span, settings);
             else alone(reading, given, cluster, wanted.names(cluster, given.grammar()), span, settings);
             printer.finish();
@@ -133,13 +128,11 @@ public final class Consume {
         }
         Map<TopicPartition, Long> from = new TreeMap<>(Span.offsets(reading.terminal, admin, partitions, span.from()));
         Map<TopicPartition, Long> ends = admin.offsets().at(partitions, AdminOffsets.LATEST);
-        // A read with an end looks complete, so it resets by itself and says what it has missed.
         boolean hasEnd = span.to() != null || given.has("--exit");
-        reading.resetsByItself = hasEnd && !cluster.settings().containsKey(OFFSET_RESET);
         // The settings file may be an application's, and a look at some records must not move that application's group.
         boolean commits = given.pairs("-X").containsKey("group.id");
         if (!commits) settings.put("enable.auto.commit", "false");
-        cluster.prefer(OFFSET_RESET, hasEnd ? "none" : "earliest");
+        if (!cluster.settings().containsKey(OFFSET_RESET)) settings.put(OFFSET_RESET, "earliest");
         try (PlainConsumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             Map<TopicPartition, Long> to = !hasEnd ? null : new TreeMap<>(
@@ -147,13 +140,13 @@ public final class Consume {
             // Of several partitions some may never reach the end of a range, so there it is not waited for by default.
             if (to != null && (given.has("--exit") || partitions.size() > 1 && !given.has("--follow"))) {
                 ends.forEach((each, end) -> to.merge(each, end, Math::min));
-                reading.transactions = new TransactionWait(reading.terminal, consumer, admin);
+                reading.stopAtCurrentEnds();
             }
             if (to != null && span.from() instanceof Span.Point.At(long asked)) {
                 from.forEach((each, first) -> reading.explainDeleted(each, asked, first));
             }
             // A reader that commits must arrive at the same offsets with and without a condition.
-            SearchBounds bounds = commits ? null : reading.printer.bounds();
+            SearchBounds bounds = commits ? null : reading.bounds();
             Map<TopicPartition, Long> starts = bounds == null ? from : bounds.starts(admin, from, ends);
             if (to != null && bounds != null) to.replaceAll(bounds::end);
             if (to != null) from.keySet().removeIf(each -> starts.get(each) >= to.get(each));
@@ -166,7 +159,7 @@ public final class Consume {
                 long end = ends.get(each);
                 long wanted = offset > end || to == null ? offset : to.get(each) - 1;
                 boolean waits = offset > end || to != null && wanted >= end;
-                if (waits) reading.say("% " + each + " ends at " + end + ": waiting for offset " + wanted);
+                if (waits) reading.say(each + " ends at " + end + ": waiting for offset " + wanted);
             });
             if (to == null && !given.has("--partition")) {
                 for (String topic : topics) {
@@ -186,6 +179,9 @@ public final class Consume {
         Session.choose(settings, given, "--from-beginning", OFFSET_RESET, reset);
         Session.choose(settings, given, "--latest", OFFSET_RESET, reset);
         if (!offsets(given).isEmpty()) Session.choose(settings, given, "--offset", OFFSET_RESET, reset);
+        // The member does not poll while an export finds its columns.
+        boolean isExport = given.has("--exit") && given.all("--output").contains("csv");
+        if (isExport) cluster.prefer("max.poll.interval.ms", Long.toString(Duration.ofHours(1).toMillis()));
         try (PlainConsumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             boolean[] isMember = {false};
@@ -201,139 +197,7 @@ public final class Consume {
                 reading.until(consumer, null);
                 return;
             }
-            while (!isMember[0] && reading.goesOn()) reading.poll(consumer, JOINING_WAIT);
-            reading.transactions = new TransactionWait(reading.terminal, consumer, cluster.admin());
-            reading.until(consumer, new TreeMap<>(
-                    cluster.admin().offsets().at(List.copyOf(consumer.assignment()), AdminOffsets.LATEST)));
-        }
-    }
-
-    /// What is printed of what a consumer reads.
-    private static final class Reading {
-        private final Terminal terminal;
-        private final RecordPrinter printer;
-        private final Stopping stopping;
-        private long left;
-        private Map<TopicPartition, Long> from = Map.of();
-        private boolean resetsByItself;
-        /// Null unless the reading stops at the ends that the partitions had when it began, or before them.
-        private TransactionWait transactions;
-
-        Reading(Terminal terminal, RecordPrinter printer, Stopping stopping, long max) {
-            this.terminal = terminal;
-            this.printer = printer;
-            this.stopping = stopping;
-            this.left = max;
-        }
-
-        /// What comes before is passed over.
-        void from(Map<TopicPartition, Long> offsets) {
-            from = offsets;
-        }
-
-        void say(String line) {
-            terminal.err().println(line);
-        }
-
-        void explainDeleted(TopicPartition partition, long wanted, long first) {
-            if (wanted < first) say("% " + partition + ": offsets " + wanted + " to " + (first - 1) + " are deleted");
-        }
-
-        private List<Received> next(PlainConsumer consumer) {
-            try {
-                return consumer.poll(WAIT);
-            } catch (Refused e) {
-                if (!resetsByItself || e.code() != Errors.OFFSET_OUT_OF_RANGE) throw e;
-                reset(consumer);
-                return List.of();
-            }
-        }
-
-        private void reset(PlainConsumer consumer) {
-            Map<TopicPartition, Long> ends = consumer.admin().offsets().at(List.copyOf(consumer.assignment()),
-                    AdminOffsets.LATEST);
-            consumer.beginningOffsets(consumer.assignment()).forEach((each, first) -> {
-                long position = consumer.position(each);
-                if (position >= first && position <= ends.get(each)) return;
-                explainDeleted(each, position, first);
-                if (position > first) say("% " + each + " has lost its end, and is read again from its beginning");
-                consumer.seek(each, first);
-            });
-        }
-
-        boolean goesOn() {
-            return left > 0 && !stopping.isAsked();
-        }
-
-        void poll(PlainConsumer consumer, Duration wait) {
-            print(consumer, consumer.poll(wait), null);
-        }
-
-        /// @param to where to stop in each partition; null to go on
-        void until(PlainConsumer consumer, Map<TopicPartition, Long> to) {
-            while (goesOn() && !isAt(consumer, to)) {
-                List<Received> records = next(consumer);
-                if (records.isEmpty()) Output.endIfUnread();
-                print(consumer, records, to);
-                if (records.isEmpty() && transactions != null) checkTransactions(to);
-            }
-        }
-
-        private void checkTransactions(Map<TopicPartition, Long> to) {
-            try {
-                transactions.check(to);
-            } catch (Failure e) {
-                // A group commits what was read, also the records that wait for the header of a CSV file.
-                printer.pause();
-                throw e;
-            }
-        }
-
-        private static boolean isAt(PlainConsumer consumer, Map<TopicPartition, Long> to) {
-            if (to == null) return false;
-            for (TopicPartition each : consumer.assignment()) {
-                if (consumer.position(each) < to.getOrDefault(each, 0L)) return false;
-            }
-            return true;
-        }
-
-        private void print(PlainConsumer consumer, List<Received> records, Map<TopicPartition, Long> to) {
-            // What was read and not printed is the next reader's.
-            Map<TopicPartition, Long> unprinted = new TreeMap<>();
-            TopicPartition at = null;
-            long first = 0;
-            long end = 0;
-            try {
-                for (Received each : records) {
-                    if (at == null || at.partition() != each.partition() || !at.topic().equals(each.topic())) {
-                        at = new TopicPartition(each.topic(), each.partition());
-                        first = from.getOrDefault(at, 0L);
-                        end = to == null ? Long.MAX_VALUE : to.getOrDefault(at, 0L);
-                    }
-                    if (each.offset() < first) continue;
-                    if (each.offset() < end && left > 0) {
-                        if (print(each)) left--;
-                    } else {
-                        unprinted.putIfAbsent(at, each.offset());
-                    }
-                }
-            } finally {
-                unprinted.forEach(consumer::seek);
-            }
-            consumer.pause(unprinted.keySet());
-            // An empty poll before a known end is no pause, so that the columns of an export do not depend on timing.
-            if (records.isEmpty() && to == null) printer.pause();
-            else printer.flush();
-        }
-
-        private boolean print(Received record) {
-            try {
-                return printer.print(record);
-            } catch (RegistryError e) {
-                // A group commits the records before this one, also those that wait for the header of a CSV file.
-                printer.pause();
-                throw e;
-            }
+            reading.untilEndsOfMember(consumer, () -> isMember[0]);
         }
     }
 }

@@ -2,14 +2,18 @@ package moldau.cli.topic;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Printable;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
 import moldau.records.csv.CsvCells;
 import moldau.records.csv.CsvColumns;
 import moldau.records.value.RecordFields;
 
-/// `moldau consume -o csv`. The header comes first, but depends on the records, so the first records are held back
-/// until there are enough of them or no more are coming.
+/// `moldau consume -o csv`. The header comes first, but depends on the records, so the first records are held back. If
+/// they become too many, the rest of a range is read in advance for its columns. Where no end is known, the export
+/// stops before a record that needs another column.
 final class CsvExport {
     private static final int HELD_MAX = 10_000;
     private static final int HELD_BYTES_MAX = 4 << 20;
@@ -17,29 +21,43 @@ final class CsvExport {
     private final Terminal terminal;
     private final CsvColumns columns;
     private final CsvCells cells;
+    private final boolean isChosen;
     /// The records that are buffered to determine the columns; null once the header is printed.
     private List<RecordFields> held = new ArrayList<>();
     private long heldBytes;
-    private boolean hasWarned;
     private List<String> told = List.of();
 
-    /// @param names of the columns; empty to take them from the first records
+    /// @param names of the columns; empty to take them from the records
     /// @param isPlain whether no text is guarded for spreadsheets
     CsvExport(Terminal terminal, List<String> names, boolean isPlain) {
         this.cells = new CsvCells(isPlain);
         this.terminal = terminal;
+        this.isChosen = !names.isEmpty();
         this.columns = names.isEmpty() ? new CsvColumns(isPlain) : new CsvColumns(names);
     }
 
     void print(RecordFields fields) {
         if (held == null) {
+            refuseMisfit(fields);
             printRow(fields);
             return;
         }
-        columns.widen(fields);
+        widen(fields);
         held.add(fields);
         heldBytes += length(fields.record().key()) + length(fields.record().value());
-        if (held.size() == HELD_MAX || heldBytes > HELD_BYTES_MAX) flush();
+        if (isChosen) finish();
+    }
+
+    /// Adds the columns of a record that is printed later.
+    void widen(RecordFields fields) {
+        columns.widen(fields);
+    }
+
+    /// Whether the records that are held back have to be printed now.
+    ///
+    /// @param commits whether the next poll commits them
+    boolean isDue(boolean commits) {
+        return held != null && !held.isEmpty() && (commits || held.size() >= HELD_MAX || heldBytes > HELD_BYTES_MAX);
     }
 
     private static int length(byte[] bytes) {
@@ -53,7 +71,7 @@ final class CsvExport {
         finish();
     }
 
-    /// As [#flush], after the last record.
+    /// As [#flush], when the columns of all records are known.
     void finish() {
         if (held == null || held.isEmpty()) return;
         terminal.out().println(cells.header(columns.names()));
@@ -71,11 +89,15 @@ final class CsvExport {
 
     private void printRow(RecordFields fields) {
         terminal.out().println(columns.row(fields, cells));
-        if (hasWarned || columns.holds(fields)) return;
-        hasWarned = true;
-        Received record = fields.record();
-        terminal.err().println("% the record at offset " + record.offset() + " of " + record.topic() + "-"
-                + record.partition() + " has headers, which the first records did not have, and they are left out;"
-                + " name all columns with --columns, where _value is the whole value and _headers has the headers");
+    }
+
+    private void refuseMisfit(RecordFields fields) {
+        if (!(columns.lacking(fields) instanceof String column)) return;
+        Received record = fields.stored();
+        throw Failure.of(Exit.FAILED, "M-2045 COLUMNS_DO_NOT_FIT", "the export stops before offset " + record.offset()
+                        + " of " + record.topic() + "-" + record.partition() + ", because that record needs the column '"
+                        + Printable.escape(column) + "', which the header lacks")
+                .hint("to find all columns first", "--exit")
+                .hint("to choose them", "--columns a,b, where _value is the whole value and _headers has the headers");
     }
 }

@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import moldau.cli.options.Grammar;
 import moldau.client.Event;
 import moldau.wire.batch.Header;
@@ -57,8 +58,9 @@ final class Cutting {
 
     /// Parses one line.
     ///
+    /// @param asMs gives the timestamp that a number stands for
     /// @throws Misfit if the line does not match the format
-    Parts of(byte[] line) {
+    Parts of(byte[] line, LongUnaryOperator asMs) {
         // ISO 8859-1 maps each byte to one char, so binary keys and values are preserved.
         String text = new String(line, StandardCharsets.ISO_8859_1) + "\n";
         int partition = Event.ANY;
@@ -80,7 +82,7 @@ final class Cutting {
                     case 'k' -> key = bytes(found, piece.text());
                     case 'v' -> value = bytes(found, piece.text());
                     case 'p' -> partition = partition(found);
-                    case 'd' -> timestampMs = time(found, piece.text());
+                    case 'd' -> timestampMs = time(found.strip(), piece.text(), asMs);
                     default -> headers = headers(found, piece.text());
                 }
             } catch (IllegalArgumentException | DateTimeException e) {
@@ -119,8 +121,8 @@ final class Cutting {
         return partition;
     }
 
-    private static long time(String text, String how) {
-        return how.isEmpty() ? Long.parseLong(text.strip()) : Instant.parse(text.strip()).toEpochMilli();
+    private static long time(String text, String how, LongUnaryOperator asMs) {
+        return how.isEmpty() ? asMs.applyAsLong(Long.parseLong(text)) : Instant.parse(text).toEpochMilli();
     }
 
     private static List<Header> headers(String text, String how) {

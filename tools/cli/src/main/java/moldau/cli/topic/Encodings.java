@@ -6,15 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.base.Printable;
-import moldau.base.failure.Exit;
-import moldau.base.failure.Failure;
-import moldau.cli.json.CsvArguments;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
+import moldau.records.input.InputProblems;
 import moldau.records.value.InputValues;
 import moldau.records.value.PackedJson;
 import moldau.records.value.RecordEncoder;
@@ -56,7 +54,7 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
         }
         var registry = RegistryOption.open(terminal, given, cluster);
         Consumer<String> notices = notice -> terminal.err().println("% " + notice);
-        var times = new InputValues(CsvArguments.unit(given), CsvArguments.zone(given), notices);
+        var times = new InputValues(ImportArguments.unit(given), ImportArguments.zone(given), true);
         return new Encodings(key == null ? null : RecordEncoder.of(registry, key, null, times),
                 value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null), times),
                 new KeySchemaChoice(cluster::admin, registry, topic, notices).encoder(given.has("--encode"), times));
@@ -64,10 +62,15 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
 
     /// Serializes a record's key and value. A null key or value stays null.
     Event apply(Event event, long line) {
+        return apply(event, null, line);
+    }
+
+    /// @param typed is serialized in the place of the event's value, unless it is null
+    Event apply(Event event, Object typed, long line) {
         if (key == null && value == null) return event;
         RecordEncoder ofKey = key != null || !isText(event.key()) ? key : ofTopicsKeys.get();
         return new Event(event.topic(), event.partition(), event.timestampMs(),
-                encoded(ofKey, event.key(), line, "key"), encoded(value, event.value(), line, "value"),
+                encoded(ofKey, event.key(), null, line, "key"), encoded(value, event.value(), typed, line, "value"),
                 event.headers().stream().filter(each -> stays(each, ofKey)).toList());
     }
 
@@ -83,12 +86,13 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
                 && !(value != null && SchemaMark.VALUE.isNamedBy(header));
     }
 
-    private static byte[] encoded(RecordEncoder encoder, byte[] text, long line, String part) {
-        if (encoder == null || text == null) return text;
+    private static byte[] encoded(RecordEncoder encoder, byte[] text, Object typed, long line, String part) {
+        if (encoder == null || text == null && typed == null) return text;
         try {
+            if (typed != null) return encoder.encodeValue(typed);
             return encoder.encode(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString());
         } catch (IllegalArgumentException | CharacterCodingException e) {
-            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + line + ", the " + part + ": "
+            throw InputProblems.of("line " + line + ", the " + part + ": "
                     + (e instanceof CharacterCodingException ? "it is not UTF-8" : Printable.escape(e.getMessage())));
         }
     }

@@ -10,18 +10,16 @@ import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import moldau.base.failure.Failure;
-import moldau.cli.json.JsonFile;
-import moldau.cli.json.JsonOptions;
-import moldau.cli.json.JsonRecords;
-import moldau.cli.json.JsonStart;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Lines;
 import moldau.cli.topic.RecordImport.Input;
 import moldau.cli.topic.RecordImport.Row;
-import moldau.client.Event;
 import moldau.records.csv.CsvFile;
 import moldau.records.csv.CsvOptions;
 import moldau.records.format.FieldType;
+import moldau.records.input.JsonFile;
+import moldau.records.input.JsonOptions;
+import moldau.records.input.JsonRecords;
 
 /// Decides whether the inputs of `moldau produce` are an import, which is checked as a whole, and reads each as CSV,
 /// as JSON or as lines. The name null stands for standard input.
@@ -59,14 +57,18 @@ final class ImportInputs {
         this.lines = lines;
     }
 
-    /// Refuses the files that would be cut at line breaks although they are no text. Nothing is written by then.
-    void refuseBinary(List<String> names) {
+    /// Refuses the files that would be cut at line breaks although those end no records. Nothing is written by then.
+    void refuseCuts(List<String> names) {
         if (lines.parting().delimiter() != null) return;
         for (String each : names) {
             try {
                 byte[] start = files.firstBytes(each, BinaryInput.EXAMINED_BYTES);
-                if (csv != null || given.has("--format") || isJsonDocument(each)) BinaryInput.refuseFormat(start, each);
-                else BinaryInput.refuseLines(start, each, () -> files.lineBreaks(each));
+                if (csv != null || given.has("--format") || isJsonDocument(each)) {
+                    BinaryInput.refuseFormat(start, each);
+                } else {
+                    BinaryInput.refuseLines(start, each, () -> files.lineBreaks(each));
+                    if (files.start(each) == JsonStart.INDENTED) throw JsonStart.refusal(each);
+                }
             } catch (Failure bad) {
                 throw RecordImport.unwritten(bad, null);
             }
@@ -91,7 +93,7 @@ final class ImportInputs {
 
     /// Whether the input is split by its JSON, because the user says so or because its lines cannot be its records.
     private boolean isJsonDocument(String name) {
-        if (JsonOptions.areGiven(given)) return true;
+        if (ImportArguments.isJson(given)) return true;
         if (lines.parting().delimiter() != null || given.has("--format")) return false;
         boolean needsObjects = given.has("--json") || !schemaFields().isEmpty();
         // Do not look ahead in standard input, because an empty line is a tombstone that must be sent without delay.
@@ -126,8 +128,7 @@ final class ImportInputs {
         CsvFile file = CsvFile.open(asText(name), csv, schemaFields(), files.notices(name));
         if (file == null) return null;
         return new Opened(name, file.reading(), taker -> file.forEach(row -> {
-            var event = new Event(lines.topic(), Event.ANY, row.timestampMs(), row.key(), row.value(), row.headers());
-            Row completed = lines.completed(event, row.line());
+            Row completed = lines.completed(row);
             lines.carried().see(completed.encoded(), row.partition());
             taker.accept(completed, row.line());
         }));
@@ -136,12 +137,12 @@ final class ImportInputs {
     private Input asJson(String name) throws IOException {
         var file = new JsonFile(asText(name), json);
         if (given.has("--json")) {
-            return new Opened(name, file.reading(),
-                    taker -> file.forEach((value, line) -> taker.accept(lines.of(value, line), line)));
+            return new Opened(name, file.reading(), taker ->
+                    file.forEach(false, each -> taker.accept(lines.of(each.bytes(), each.line()), each.line())));
         }
-        var records = new JsonRecords(file, json, files.notices(name));
-        return new Opened(name, file.reading(), taker ->
-                records.forEach(lines.topic(), (event, line) -> taker.accept(lines.completed(event, line), line)));
+        boolean isEncoded = lines.encodings().value() != null;
+        return new Opened(name, file.reading(), taker -> new JsonRecords(file, json)
+                .forEach(isEncoded, each -> taker.accept(lines.completed(each), each.line())));
     }
 
     private Input asLines(String name) throws IOException {
@@ -151,6 +152,7 @@ final class ImportInputs {
                 Lines all = lines.parting().lines(in);
                 long number = 1;
                 for (byte[] line; (line = all.next()) != null; number++) {
+                    if (number == 1) lines.checkStart(line, all, name);
                     Row row = lines.of(line, number);
                     if (row != null) taker.accept(row, number);
                 }

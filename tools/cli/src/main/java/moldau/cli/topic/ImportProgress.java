@@ -78,7 +78,7 @@ final class ImportProgress {
     /// Hashes one record. Call this for every record of the input before any is sent.
     void see(RecordImport.Row row) {
         long hash = hash(row.encoded());
-        if (hashCount < identity.length) identity[hashCount] = RecordHash.ofKeyAndValue(row.read());
+        if (hashCount < identity.length) identity[hashCount] = RecordHash.ofKeyAndValue(row.read().get());
         if (hashCount < HASHES_MAX) {
             if (hashCount == hashes.length) hashes = Arrays.copyOf(hashes, 2 * hashCount);
             hashes[hashCount++] = hash;

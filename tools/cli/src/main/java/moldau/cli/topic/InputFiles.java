@@ -16,7 +16,6 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.cli.json.JsonStart;
 import moldau.cli.terminal.Terminal;
 
 /// Opens the inputs of `moldau produce`, unpacks those that are compressed with gzip, and owns the temporary files that

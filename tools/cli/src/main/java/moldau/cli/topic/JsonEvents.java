@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.base.Spelling;
-import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
 import moldau.records.format.TimeText;
+import moldau.records.input.InputProblems;
+import moldau.records.input.InputTimes;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -57,7 +58,7 @@ final class JsonEvents {
 
     /// @param topic they go to
     /// @param partition -1 to take the one in the line, if any
-    static Event read(String topic, byte[] line, long number, int partition) {
+    static Event read(String topic, byte[] line, long number, int partition, InputTimes times) {
         byte[] key = null;
         byte[] value = null;
         long timestampMs = -1;
@@ -82,7 +83,7 @@ final class JsonEvents {
                     case "value", "payload" -> value = bytes(json, line);
                     case "keyBase64" -> keyBytes = isNull ? null : base64(json, number);
                     case "valueBase64" -> valueBytes = isNull ? null : base64(json, number);
-                    case "timestamp", "ts" -> timestampMs = isNull ? Event.NOW : timestampMs(json, number);
+                    case "timestamp", "ts" -> timestampMs = isNull ? Event.NOW : timestampMs(json, number, times);
                     case "partition" -> its = isNull ? Event.ANY : (int) whole(json, number, Integer.MAX_VALUE);
                     case "headers" -> headers(json, line, number, headers);
                     case "topic", "offset", "tstype", "broker", "key_schema_id", "value_schema_id" ->
@@ -106,9 +107,10 @@ final class JsonEvents {
                 valueBytes == null ? value : valueBytes, headers);
     }
 
-    private static long timestampMs(JsonParser json, long number) {
+    private static long timestampMs(JsonParser json, long number, InputTimes times) {
         Instant time = TimeText.hasOffset(json.getString()) ? TimeText.parse(json.getString()) : null;
-        return time == null || time.isBefore(Instant.EPOCH) ? whole(json, number, Long.MAX_VALUE) : time.toEpochMilli();
+        if (time != null && !time.isBefore(Instant.EPOCH)) return time.toEpochMilli();
+        return times.ofMilliseconds(number, whole(json, number, Long.MAX_VALUE));
     }
 
     /// The value of a field that is a whole number; -1 says "any".
@@ -144,7 +146,7 @@ final class JsonEvents {
     }
 
     private static Failure misfit(long number, String what) {
-        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + number + " " + what);
+        return InputProblems.of("line " + number + " " + what);
     }
 
     /// The bytes of a text in quotes.
@@ -177,7 +179,7 @@ final class JsonEvents {
     }
 
     private static Failure bad(long number, String why) {
-        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + number + " is not JSON: " + why);
+        return InputProblems.of("line " + number + " is not JSON: " + why);
     }
 
     /// A list of `{"key":...,"value":...}`, or an object of keys and values; null is none.

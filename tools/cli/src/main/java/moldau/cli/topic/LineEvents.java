@@ -1,34 +1,24 @@
 package moldau.cli.topic;
 
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.function.BiConsumer;
 import moldau.base.Utf8Text;
-import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.cli.json.JsonStart;
+import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
-import moldau.records.format.EpochUnit;
-import moldau.records.json.NotFinite;
+import moldau.records.input.InputProblems;
+import moldau.records.input.InputRecord;
 
 /// Makes the records of an input's lines.
-///
-/// @param notices prints the first notice of each kind, given the kind and the text
-record LineEvents(RecordOptions options, Encodings encodings, Parting parting, CarriedPartitions carried,
-        BiConsumer<String, String> notices) {
+record LineEvents(RecordOptions options, Encodings encodings, Parting parting, CarriedPartitions carried) {
     static LineEvents of(
             Terminal terminal, RecordOptions options, Encodings encodings, Parting parting, PlacingProducer target) {
         var said = new HashSet<String>();
         BiConsumer<String, String> notices = (kind, text) -> {
             if (said.add(kind)) terminal.err().println("% " + text);
         };
-        return new LineEvents(options, encodings, parting, new CarriedPartitions(target, notices), notices);
-    }
-
-    String topic() {
-        return options.topic;
+        return new LineEvents(options, encodings, parting, new CarriedPartitions(target, notices));
     }
 
     /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
@@ -38,15 +28,11 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, C
         byte[] line = isStart ? Utf8Text.withoutMark(read) : read;
         boolean isBlank = isBlank(line);
         if (isBlank && options.isJson) return null;
-        if (number == 1 && parting.delimiter() == null) doubtLines(line);
-        if (number > 1 && parting.delimiter() == null && BinaryInput.hasZeroInside(line)) {
-            notices.accept("binary", "line " + number + " has binary data, and each line becomes a record; --whole"
-                    + " sends the input as one record");
-        }
         try {
             Event event = options.of(line, number);
-            if (event.timestampMs() != Event.NOW) doubtTime(event.timestampMs(), number);
-            return row(event, number);
+            Event encoded = encodings.apply(event, number);
+            return new RecordImport.Row(() -> event,
+                    options.partition == Event.ANY ? carried.checked(encoded, number) : encoded);
         } catch (Failure misfit) {
             if (!parting.isWhole() && isBlank) return null;
             throw misfit;
@@ -54,46 +40,34 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, C
     }
 
     /// A record of a CSV or JSON file, with what the command line gives to all records.
-    RecordImport.Row completed(Event event, long line) {
-        RecordImport.Row row = row(options.completed(event), line);
-        if (encodings.value() == null && event.value() != null) doubtNumbers(event.value(), line);
-        return row;
+    RecordImport.Row completed(InputRecord record) {
+        Object typed = encodings.value() == null ? null : record.value();
+        Event event = options.completed(record, typed == null ? record.plainValue() : null);
+        return new RecordImport.Row(() -> options.completed(record, record.plainValue()),
+                encodings.apply(event, typed, record.line()));
     }
 
-    private RecordImport.Row row(Event read, long line) {
-        Event encoded = encodings.apply(read, line);
-        return new RecordImport.Row(read, options.partition == Event.ANY ? carried.checked(encoded, line) : encoded);
-    }
-
-    private void doubtLines(byte[] first) {
+    /// Refuses an input whose first line shows that its lines are no records.
+    ///
+    /// @param rest the lines after the first
+    /// @param name null for standard input
+    void checkStart(byte[] first, Lines rest, String name) {
+        if (parting.delimiter() != null) return;
         if (InputFiles.isGzip(first)) {
-            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is compressed with gzip")
+            throw InputProblems.of("the input is compressed with gzip")
                     .hint("to send its lines", "name the file, or unpack it with zcat")
                     .hint("to send it as one record", "--whole");
         }
-        if (BinaryInput.format(first) instanceof String format) {
-            notices.accept("binary", "the input is " + format + ", and stays one record only because it has no line"
-                    + " break; --whole sends any input as one record");
-        }
-        if (JsonStart.of(first) == JsonStart.OTHER) return;
-        notices.accept("lines", "each line becomes a record, but the input looks like a JSON array or indented JSON;"
-                + " --json-values sends each of its values");
-    }
-
-    private void doubtNumbers(byte[] value, long line) {
-        boolean isStructure = value.length > 0 && (value[0] == '{' || value[0] == '[');
-        if (!isStructure || !NotFinite.occursIn(new String(value, StandardCharsets.ISO_8859_1))) return;
-        notices.accept("numbers", "line " + line + " has NaN or an infinity, which is stored as Python writes it;"
-                + " strict readers of JSON refuse that");
-    }
-
-    private void doubtTime(long timestampMs, long line) {
-        String doubt = EpochUnit.MILLISECONDS.doubtAbout(BigDecimal.valueOf(timestampMs));
-        if (doubt != null) notices.accept("time", "line " + line + ": the timestamp " + doubt);
+        BinaryInput.refuseUtf16(first, name);
+        if (!InputFiles.isRegular(name)) BinaryInput.refusePiped(first, rest, !options.hasFormat(), name);
+        JsonStart start = options.hasFormat() ? JsonStart.OTHER : JsonStart.of(Utf8Text.withoutMark(first));
+        // A schema says whether an array is one value, and so does a second line.
+        boolean isOnlyArray = start == JsonStart.ARRAY && encodings.value() == null && isBlank(rest.peek());
+        if (start == JsonStart.INDENTED || isOnlyArray) throw JsonStart.refusal(name);
     }
 
     private static boolean isBlank(byte[] line) {
-        for (byte each : line) if (each != ' ' && each != '\t' && each != '\r') return false;
+        for (byte each : line) if (each != ' ' && each != '\t' && each != '\r' && each != '\n') return false;
         return true;
     }
 }

@@ -15,8 +15,6 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.cli.json.CsvArguments;
-import moldau.cli.json.JsonOptions;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -25,8 +23,10 @@ import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
+import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.records.csv.CsvOptions;
+import moldau.records.input.JsonOptions;
 
 /// `moldau produce TOPIC [file...]`: each line becomes an event.
 public final class Produce {
@@ -50,13 +50,13 @@ public final class Produce {
                 .flag("--json", "read whole records as JSON, in the format of consume -o json or kcat -J")
                 .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "the compression codec")
                 .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)"));
-        Arguments given = Session.read(terminal, JsonOptions.addTo(CsvArguments.addTo(Encodings.addTo(grammar))), words);
+        Arguments given = Session.read(terminal, ImportArguments.addTo(Encodings.addTo(grammar)), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("a topic is required");
         String topic = given.words().getFirst();
         return Session.run(terminal, given, topic, cluster -> {
             long count = produce(terminal, given, cluster, topic);
-            if (terminal.errIsPerson() && (count == 0 || !given.has("--csv") && !JsonOptions.areGiven(given))) {
+            if (terminal.errIsPerson() && (count == 0 || !given.has("--csv") && !ImportArguments.isJson(given))) {
                 terminal.err().println("% " + count + (count == 1 ? " record" : " records") + " to " + topic);
             }
             return Exit.OK;
@@ -65,8 +65,8 @@ public final class Produce {
 
     private static long produce(Terminal terminal, Arguments given, ClusterClients cluster, String topic) {
         var options = new RecordOptions(given, topic);
-        CsvOptions csv = CsvArguments.csv(given);
-        JsonOptions json = JsonOptions.of(given);
+        CsvOptions csv = ImportArguments.csv(given);
+        JsonOptions json = ImportArguments.json(given);
         Parting parting = Parting.of(given);
         List<String> files = given.words().subList(1, given.words().size());
         long bytes = bytes(files);
@@ -82,7 +82,7 @@ public final class Produce {
             LineEvents lines = LineEvents.of(terminal, options, encodings, parting, placing);
             var inputs = new ImportInputs(given, csv, json, opened, lines);
             List<String> names = files.isEmpty() ? Collections.singletonList(null) : files;
-            inputs.refuseBinary(files);
+            inputs.refuseCuts(files);
             if (inputs.isImport(names)) {
                 TopicRules known = rules.get();
                 var progress = new ImportProgress(terminal, cluster, topic, known, placing::mayBeCopy);
@@ -91,7 +91,7 @@ public final class Produce {
                 lines.carried().finish();
                 return all.send(placing);
             }
-            var pump = new Pump(placing, lines, new RetentionWarning(terminal, rules));
+            var pump = new Pump(placing, lines, rules);
             if (files.isEmpty()) {
                 pump.send(opened.standardInput(), null);
             } else {
@@ -126,14 +126,16 @@ public final class Produce {
         private final PlacingProducer producer;
         private final LineEvents events;
         private final Parting parting;
-        private final RetentionWarning retention;
+        private final Supplier<TopicRules> lookup;
         private final Deliveries deliveries = new Deliveries();
+        /// Null until a record has a timestamp of its own.
+        private TopicRules rules;
 
-        Pump(PlacingProducer producer, LineEvents events, RetentionWarning retention) {
+        Pump(PlacingProducer producer, LineEvents events, Supplier<TopicRules> lookup) {
             this.producer = producer;
             this.events = events;
             this.parting = events.parting();
-            this.retention = retention;
+            this.lookup = lookup;
         }
 
         void send(String file, IntConsumer read) {
@@ -157,12 +159,10 @@ public final class Produce {
             long number = 1;
             try {
                 for (byte[] line; (line = lines.next()) != null; number++) {
-                    boolean isCut = number == 1 && parting.delimiter() == null && BinaryInput.format(line) != null
-                            && lines.next() != null;
-                    if (isCut) BinaryInput.refuseFormat(line, file);
+                    if (number == 1) events.checkStart(line, lines, file);
                     RecordImport.Row row = events.of(line, number);
                     if (row != null) {
-                        retention.check(row.encoded(), number);
+                        checkTime(row.encoded().timestampMs(), number);
                         deliveries.watch(producer.send(row.encoded()), file, number);
                     }
                     if (lines.mayWait()) producer.flush();
@@ -173,6 +173,12 @@ public final class Produce {
             }
             producer.flush();
             deliveries.check();
+        }
+
+        private void checkTime(long timestampMs, long line) {
+            if (timestampMs == Event.NOW) return;
+            if (rules == null) rules = lookup.get();
+            rules.checkTime(timestampMs, line);
         }
 
         /// Who mends the input and tries again must know what not to send twice.

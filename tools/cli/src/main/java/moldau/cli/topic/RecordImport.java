@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import moldau.base.failure.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
@@ -14,7 +15,7 @@ import moldau.client.Sent;
 /// [ImportProgress] lets the next one go on.
 final class RecordImport {
     /// A record of an input, before and after `--encode`. Without that option the two are equal.
-    record Row(Event read, Event encoded) {}
+    record Row(Supplier<Event> read, Event encoded) {}
 
     /// A file, or a copy of standard input.
     interface Input {

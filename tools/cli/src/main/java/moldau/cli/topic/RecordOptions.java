@@ -3,10 +3,11 @@ package moldau.cli.topic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.base.failure.Exit;
-import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.client.Event;
+import moldau.records.input.InputProblems;
+import moldau.records.input.InputRecord;
+import moldau.records.input.InputTimes;
 import moldau.wire.batch.Header;
 
 /// What the command line says about each record: its key, headers and partition, and the format of a line.
@@ -18,6 +19,7 @@ final class RecordOptions {
     private final Cutting format;
     final boolean isJson;
     private final boolean emptyIsNull;
+    private final InputTimes times;
 
     RecordOptions(Arguments given, String topic) {
         this.topic = topic;
@@ -34,6 +36,7 @@ final class RecordOptions {
         check(given);
         isJson = given.has("--json");
         emptyIsNull = given.has("--tombstone");
+        times = ImportArguments.times(given);
     }
 
     /// Rejects combinations of options in which one option would be ignored.
@@ -47,14 +50,18 @@ final class RecordOptions {
     }
 
     /// A record of an imported file, with the partition, key and headers that the command line gives to all records.
-    Event completed(Event row) {
+    Event completed(InputRecord row, byte[] value) {
         var all = new ArrayList<>(row.headers());
         all.addAll(headers);
-        return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, row.value(), all);
+        return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, value, all);
+    }
+
+    boolean hasFormat() {
+        return format != null;
     }
 
     Event of(byte[] line, long number) {
-        if (isJson) return JsonEvents.read(topic, line, number, partition);
+        if (isJson) return JsonEvents.read(topic, line, number, partition, times);
         byte[] value = emptyIsNull && line.length == 0 ? null : line;
         return format == null ? new Event(topic, partition, Event.NOW, key, value, headers) : cut(line, number);
     }
@@ -62,10 +69,9 @@ final class RecordOptions {
     private Event cut(byte[] line, long number) {
         Cutting.Parts parts;
         try {
-            parts = format.of(line);
+            parts = format.of(line, time -> times.ofMilliseconds(number, time));
         } catch (Cutting.Misfit misfit) {
-            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
-                    "line " + number + ": " + misfit.getMessage());
+            throw InputProblems.at(number, misfit.getMessage());
         }
         byte[] value = parts.value();
         if (emptyIsNull && value != null && value.length == 0) value = null;

@@ -3,7 +3,7 @@ package moldau.cli.topic;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.cli.json.CsvArguments;
+import java.util.function.BooleanSupplier;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
@@ -12,7 +12,7 @@ import moldau.records.condition.SearchBounds;
 import moldau.wire.batch.Header;
 
 /// Prints the records that `moldau consume` reads: their values, by a format, as JSON or as CSV.
-final class RecordPrinter {
+final class RecordPrinter implements RecordSink {
     /// The values of `-o` that name a layout, and not an offset.
     static final List<String> LAYOUTS = List.of("json", "csv");
 
@@ -22,7 +22,7 @@ final class RecordPrinter {
     private final Format format;
     private final boolean isJson;
     private final CsvExport csv;
-    private final boolean isInGroup;
+    private final boolean commits;
     private final boolean isInShareGroup;
 
     RecordPrinter(Terminal terminal, Arguments given, Decoding decoding) {
@@ -31,8 +31,8 @@ final class RecordPrinter {
         format = given.has("--format") ? Format.parse(given.get("--format", ""), given.grammar()) : null;
         isJson = given.all("--output").contains("json");
         csv = given.all("--output").contains("csv")
-                ? new CsvExport(terminal, CsvArguments.names(given, "--columns"), given.has("--plain")) : null;
-        isInGroup = given.has("--group");
+                ? new CsvExport(terminal, ImportArguments.names(given, "--columns"), given.has("--plain")) : null;
+        commits = given.has("--group") || given.pairs("-X").containsKey("group.id");
         isInShareGroup = given.has("--share");
     }
 
@@ -49,13 +49,22 @@ final class RecordPrinter {
         }
     }
 
-    /// See [Decoding#bounds].
-    SearchBounds bounds() {
+    @Override
+    public SearchBounds bounds() {
         return decoding.bounds();
     }
 
-    /// Prints a record, or returns false if `--where` filters it out.
-    boolean print(Received record) {
+    /// A sink that prints nothing, and only gives the export the columns of its records.
+    RecordSink columnFinder(Decoding own) {
+        return record -> {
+            Decoding.Printed printed = own.apply(record);
+            if (printed != null) csv.widen(printed.fields());
+            return printed != null;
+        };
+    }
+
+    @Override
+    public boolean print(Received record) {
         Decoding.Printed printed = decoding.apply(record);
         if (printed == null) return false;
         if (csv != null) {
@@ -74,14 +83,24 @@ final class RecordPrinter {
         return true;
     }
 
-    /// Called after the records of one poll. A group commits them with the next poll, so none may be held back.
-    void flush() {
-        if (csv != null && isInGroup) csv.flush();
+    @Override
+    public void flush(BooleanSupplier findsColumns) {
+        if (csv != null && csv.isDue(commits)) {
+            if (findsColumns.getAsBoolean()) csv.finish();
+            else csv.flush();
+        }
         out.flush();
     }
 
-    /// Called when no more records are coming for now.
-    void pause() {
+    @Override
+    public void abandon() {
+        if (csv != null && commits) csv.flush();
+        out.flush();
+        decoding.explain();
+    }
+
+    @Override
+    public void pause() {
         if (csv != null) csv.flush();
         out.flush();
         if (csv != null) csv.tellCells(false);

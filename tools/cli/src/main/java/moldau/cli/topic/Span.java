@@ -1,9 +1,7 @@
 package moldau.cli.topic;
 
 import java.math.BigDecimal;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -21,6 +19,7 @@ import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.stored.TimeLookup;
 import moldau.records.format.EpochUnit;
+import moldau.records.format.TimeText;
 import moldau.wire.Errors;
 
 /// Which offsets to read, as `-o` says it:
@@ -66,7 +65,7 @@ public record Span(Point from, Point to) {
     /// The colon between two times, not one within a time of day.
     private static int timeColon(String text) {
         for (int i = text.indexOf(':'); i >= 0; i = text.indexOf(':', i + 1)) {
-            boolean isOfDay = i >= 3 && i + 2 < text.length() && text.lastIndexOf('T', i) >= 0
+            boolean isOfDay = i >= 3 && i + 2 < text.length() && text.replace(' ', 'T').lastIndexOf('T', i) >= 0
                     && Character.isDigit(text.charAt(i - 1)) && Character.isDigit(text.charAt(i + 1))
                     && !text.substring(i + 1).matches("\\d{4}.*");
             if (!isOfDay) return i;
@@ -88,7 +87,8 @@ public record Span(Point from, Point to) {
         }
     }
 
-    /// A time as people type it: a date, a date and time, milliseconds since 1970, or `-2h`.
+    /// A time as people type it: a date, a date and time, milliseconds since 1970, or `-2h`. Without an offset it is
+    /// in UTC, as in a condition.
     public static long time(String text, long nowMs) {
         if (text.startsWith("-")) {
             long ms = Quantities.msOrNone(text.substring(1));
@@ -96,13 +96,8 @@ public record Span(Point from, Point to) {
             return nowMs - ms;
         }
         if (text.chars().allMatch(Character::isDigit)) return milliseconds(Long.parseLong(text));
-        int ofDay = text.indexOf('T');
-        if (ofDay > 0 && (text.endsWith("Z") || text.indexOf('+', ofDay) > 0 || text.indexOf('-', ofDay) > 0)) {
-            return ZonedDateTime.parse(text).toInstant().toEpochMilli();
-        }
-        LocalDateTime at = ofDay >= 0
-                ? LocalDateTime.parse(text) : LocalDate.parse(text).atStartOfDay();
-        return at.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
+        Instant time = TimeText.parse(text);
+        return (time == null ? ZonedDateTime.parse(text).toInstant() : time).toEpochMilli();
     }
 
     /// Refuses a number that was probably not meant as milliseconds, as when it comes from `date +%s`.

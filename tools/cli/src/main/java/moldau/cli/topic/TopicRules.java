@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Event;
 import moldau.client.Refused;
 import moldau.client.engine.admin.AdminConfigs;
+import moldau.records.input.InputProblems;
 import moldau.wire.inventory.DefaultRetention;
 import moldau.wire.inventory.TopicState;
 
@@ -29,7 +29,6 @@ final class TopicRules {
 
     private final String topic;
     private final Map<String, String> settings;
-    private final long nowMs = System.currentTimeMillis();
 
     private TopicRules(String topic, Map<String, String> settings) {
         this.topic = topic;
@@ -61,41 +60,32 @@ final class TopicRules {
     void check(Event event, long line) {
         long bytes = OVERHEAD_BYTES + length(event.key()) + length(event.value());
         for (String each : List.of(REQUEST_SIZE, MESSAGE_SIZE)) {
-            if (exceeds(bytes, each)) throw misfit(line, "the record has " + bytes + " bytes, and " + stated(each));
+            if (exceeds(bytes, each)) throw InputProblems.at(line, "the record has " + bytes + " bytes, and " + stated(each));
         }
         if (event.key() == null && hasPolicy("compact")) {
-            throw misfit(line, "the record has no key, which a compacted topic requires")
+            throw InputProblems.at(line, "the record has no key, which a compacted topic requires")
                     .hint("each row needs a cell in", "--key-column NAME")
                     .hint("or, in JSON", "--key-field NAME");
         }
-        if (event.timestampMs() != Event.NOW && keepsTimestamps()) checkTime(event.timestampMs(), line);
+        if (event.timestampMs() != Event.NOW) checkTime(event.timestampMs(), line);
     }
 
-    private void checkTime(long timestampMs, long line) {
+    /// As [#check], for a record's own timestamp alone.
+    void checkTime(long timestampMs, long line) {
+        if (!keepsTimestamps()) return;
+        long nowMs = System.currentTimeMillis();
         long ageMs = nowMs - timestampMs;
         if (exceeds(-ageMs, AFTER_MAX) || exceeds(ageMs, BEFORE_MAX)) {
-            throw misfit(line, Instant.ofEpochMilli(timestampMs) + " is too far in the "
+            throw InputProblems.at(line, Instant.ofEpochMilli(timestampMs) + " is too far in the "
                     + (ageMs < 0 ? "future: " + stated(AFTER_MAX) : "past: " + stated(BEFORE_MAX)));
         }
-        if (isExpired(timestampMs)) {
-            throw misfit(line, expiry(timestampMs)).hint("to keep old records", keepingCommand());
-        }
-    }
-
-    boolean isExpired(long timestampMs) {
         boolean countsFromArrival = Boolean.parseBoolean(settings.get(DefaultRetention.KEY)) && !hasPolicy("compact");
         long fromMs = settings.get(TopicState.RETENTION_FROM) instanceof String ms ? Long.parseLong(ms) : timestampMs;
-        return keepsTimestamps() && hasPolicy("delete") && !countsFromArrival
-                && exceeds(nowMs - Math.max(timestampMs, fromMs), RETENTION);
-    }
-
-    String expiry(long timestampMs) {
-        return "retention would delete this record of " + Instant.ofEpochMilli(timestampMs) + " at once: "
-                + stated(RETENTION);
-    }
-
-    String keepingCommand() {
-        return "moldau topic alter " + topic + " -c retention.ms=-1";
+        if (hasPolicy("delete") && !countsFromArrival && exceeds(nowMs - Math.max(timestampMs, fromMs), RETENTION)) {
+            throw InputProblems.at(line, "retention would delete this record of " + Instant.ofEpochMilli(timestampMs)
+                            + " at once: " + stated(RETENTION))
+                    .hint("to keep old records", "moldau topic alter " + topic + " -c retention.ms=-1");
+        }
     }
 
     private boolean keepsTimestamps() {
@@ -127,9 +117,5 @@ final class TopicRules {
 
     private static long length(byte[] bytes) {
         return bytes == null ? 0 : bytes.length;
-    }
-
-    private static Failure misfit(long line, String cause) {
-        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + line + ": " + cause);
     }
 }

@@ -15,7 +15,7 @@ class CuttingTest {
     private static final Grammar GRAMMAR = new Grammar("produce");
 
     private static Cutting.Parts cut(String format, String line) {
-        return new Cutting(Format.parse(format, GRAMMAR), GRAMMAR).of(line.getBytes(UTF_8));
+        return new Cutting(Format.parse(format, GRAMMAR), GRAMMAR).of(line.getBytes(UTF_8), ms -> ms);
     }
 
     @Test

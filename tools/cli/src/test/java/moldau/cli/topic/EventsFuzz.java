@@ -1,11 +1,14 @@
 package moldau.cli.topic;
 
+import java.time.ZoneOffset;
 import moldau.base.sim.Decoder;
 import moldau.cli.Fuzzing;
 import moldau.cli.options.Grammar;
+import moldau.records.input.InputTimes;
 
 /// What people write where events are read and sent.
 public final class EventsFuzz {
+    private static final InputTimes TIMES = new InputTimes(null, ZoneOffset.UTC, null);
     private static final Grammar GRAMMAR = new Grammar("consume TOPIC");
 
     public static final Decoder SPAN = Decoder.ofText("span",
@@ -22,7 +25,7 @@ public final class EventsFuzz {
             "%k:%v\nkey:value", "%k{hex} %v{base64}\n0aff aGVsbG8=").checked();
 
     public static final Decoder JSON = Decoder.of("json-events",
-            line -> Fuzzing.answered(() -> JsonEvents.read("clicks", line, 1, -1)), ("{\"topic\":\"clicks\","
+            line -> Fuzzing.answered(() -> JsonEvents.read("clicks", line, 1, -1, TIMES)), ("{\"topic\":\"clicks\","
                     + "\"partition\":0,\"offset\":7,\"timestamp\":1764082800000,\"key\":\"k\",\"value\":"
                     + "{\"a\":[1,2]},\"headers\":[{\"key\":\"a\",\"value\":\"1\"}]}").getBytes(),
             "{\"value\":null,\"headers\":{\"a\":\"b\"}}".getBytes()).checked();
@@ -35,7 +38,7 @@ public final class EventsFuzz {
         Fuzzing.answered(() -> {
             var cutting = new Cutting(Format.parse(text.substring(0, end), GRAMMAR), GRAMMAR);
             try {
-                cutting.of(text.substring(end + 1).getBytes());
+                cutting.of(text.substring(end + 1).getBytes(), ms -> ms);
             } catch (Cutting.Misfit said) {
                 assert !said.getMessage().isEmpty() : text;
             }

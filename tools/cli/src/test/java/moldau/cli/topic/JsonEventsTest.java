@@ -7,17 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.List;
 import moldau.base.failure.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
+import moldau.records.input.InputTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonEventsTest {
     private static Event read(String line) {
-        return JsonEvents.read("clicks", line.getBytes(StandardCharsets.UTF_8), 3, -1);
+        return JsonEvents.read("clicks", line.getBytes(StandardCharsets.UTF_8), 3, -1,
+                new InputTimes(null, ZoneOffset.UTC, null));
     }
 
     private static List<String> headers(String line) {

@@ -3,6 +3,7 @@ package moldau.cli.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.TimeZone;
 import moldau.base.failure.Failure;
 import moldau.cli.options.Grammar;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,19 @@ class SpanTest {
         assertEquals(new Span(new Span.Point.Time(1_793_577_600_000L), null), span("@2026-11-02T02:00+02:00"));
         assertEquals(new Span(new Span.Point.Time(NOW - 172_800_000), new Span.Point.Time(NOW - 86_400_000)),
                 span("@-48h:-24h"));
+    }
+
+    @Test
+    void aTimeWithoutAnOffsetIsInUtcOnEveryMachine() {
+        TimeZone own = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+        try {
+            for (String each : new String[] {"@2026-11-02", "@2026-11-02T00:00", "@2026-11-02 00:00:00"}) {
+                assertEquals(new Span(new Span.Point.Time(1_793_577_600_000L), null), span(each));
+            }
+        } finally {
+            TimeZone.setDefault(own);
+        }
     }
 
     @Test

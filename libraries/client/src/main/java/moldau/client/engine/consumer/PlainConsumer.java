@@ -423,6 +423,11 @@ public final class PlainConsumer extends Consumer {
         return polling.poll(timeout, taker);
     }
 
+    /// From now on, a poll fails at a position that the log does not have, as with `auto.offset.reset=none`.
+    public void failAtLostPositions() {
+        fetching.failsAtLostPositions = true;
+    }
+
     /// Ends each poll when its records have about this many bytes after decompression, if that is less than
     /// `fetch.max.bytes`. A larger record is still returned.
     public void limitPolls(long bytes) {

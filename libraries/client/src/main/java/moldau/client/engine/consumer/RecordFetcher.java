@@ -72,6 +72,8 @@ public final class RecordFetcher {
     private final String reset;
     private final FirstSeenTopics firstSeen = new FirstSeenTopics();
     private final boolean hasDefaultReset;
+    /// See [PlainConsumer#failAtLostPositions].
+    boolean failsAtLostPositions;
     private final TruncationCheck truncation;
     private final StartLookup starts;
     private final EndLookup ends;
@@ -257,6 +259,7 @@ public final class RecordFetcher {
     ///
     /// @return false if `auto.offset.reset` is none
     boolean replacePosition(ReadPosition reading) {
+        if (failsAtLostPositions) return false;
         if (!hasDefaultReset) return beginByPolicy(reading);
         reading.begin(AdminOffsets.EARLIEST);
         return true;

@@ -1,4 +1,4 @@
-package moldau.cli.topic;
+package moldau.records.csv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,19 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import moldau.base.failure.Failure;
-import moldau.cli.json.CsvArguments;
-import moldau.cli.options.Grammar;
-import moldau.records.csv.CsvFile;
-import moldau.records.csv.CsvLine;
-import moldau.records.csv.CsvTimes;
+import moldau.records.input.InputTimes;
 import moldau.records.json.PlainJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,14 +53,25 @@ class CsvFileTest {
 
     private final List<String> notices = new ArrayList<>();
 
+    /// The options that these words of `moldau produce` stand for.
+    private static CsvOptions options(List<String> words) {
+        BinaryOperator<String> given =
+                (name, usual) -> words.contains(name) ? words.get(words.indexOf(name) + 1) : usual;
+        Function<String, List<String>> names =
+                name -> words.contains(name) ? List.of(given.apply(name, "").split(",")) : List.of();
+        return new CsvOptions((char) 0, Charset.forName(given.apply("--charset", "UTF-8")),
+                words.contains("comma") ? ',' : (char) 0, Integer.parseInt(given.apply("--header-line", "0")),
+                names.apply("--columns"), given.apply("--key-column", null), given.apply("--time-column", null),
+                InputTimes.of(null, ZoneId.of(given.apply("--time-zone", "UTC")), null), names.apply("--text-columns"),
+                words.contains("--tombstone"), words.contains("--allow-missing"));
+    }
+
     private List<String> read(byte[] bytes, String... options) throws IOException {
-        var words = new ArrayList<>(List.of(options));
-        words.add("--csv");
-        CsvFile file = CsvFile.open(Files.write(directory.resolve("file.csv"), bytes),
-                CsvArguments.csv(CsvArguments.addTo(new Grammar("test")).read(words)), Map.of(), notices::add);
+        Path path = Files.write(directory.resolve("file.csv"), bytes);
+        CsvFile file = CsvFile.open(path, options(List.of(options)), Map.of(), notices::add);
         var values = new ArrayList<String>();
         if (file == null) return values;
-        file.forEach(entry -> values.add(entry.value() == null ? null : new String(entry.value(), UTF_8)));
+        file.forEach(it -> values.add(it.plainValue() == null ? null : new String(it.plainValue(), UTF_8)));
         return values;
     }
 
@@ -65,13 +79,13 @@ class CsvFileTest {
         return read(text.getBytes(UTF_8), options);
     }
 
-    private void assertRefused(String cause, byte[] bytes) {
-        String message = assertThrows(Failure.class, () -> read(bytes)).text();
+    private void assertRefused(String cause, byte[] bytes, String... options) {
+        String message = assertThrows(Failure.class, () -> read(bytes, options)).text();
         assertTrue(message.contains(cause), message);
     }
 
-    private void assertRefused(String cause, String text) {
-        assertRefused(cause, text.getBytes(UTF_8));
+    private void assertRefused(String cause, String text, String... options) {
+        assertRefused(cause, text.getBytes(UTF_8), options);
     }
 
     @Test
@@ -109,8 +123,11 @@ class CsvFileTest {
     @Test
     void invalidBytesBehindAMarkAreNotReplaced() throws IOException {
         byte[] whole = "name\nAnn\nBob".getBytes("UTF-16");
+        byte[] latin = "\u00ef\u00bb\u00bfname\nZoë\n".getBytes("windows-1252");
 
-        assertRefused("line 3: the text is not valid UTF-16BE", Arrays.copyOf(whole, whole.length - 1));
+        assertRefused("line 3: the text is not valid", Arrays.copyOf(whole, whole.length - 1));
+        assertRefused("line 2: the text is not valid", latin, "--charset", "windows-1252");
+        assertEquals(List.of("{\"name\":\"Zo\ufffd\"}"), read("name\nZo\ufffd\n"));
     }
 
     @Test
@@ -125,6 +142,59 @@ class CsvFileTest {
         assertRefused("line 4: the last row begins with 'Total'", "a,n\nx,1\ny,2\nTotal,3\n");
         assertRefused("line 2: the row has text where", "a,n\n,kg\nx,1\ny,2\n");
         assertRefused("line 2: the row has text where", "a,n\n,-\nx,1\ny,2\n");
+    }
+
+    @Test
+    void aRowThatIsTooWideIsNotBlamedOnAQuote() throws IOException {
+        String names = IntStream.range(0, 16_385).mapToObj(i -> "c" + i).collect(Collectors.joining(","));
+
+        assertRefused("line 1: the row has more than 16384 cells", names + "\n");
+        assertRefused("line 3: the row has more than 16384 cells", "a,b\n1,2\n" + names + "\n");
+    }
+
+    @Test
+    void digitsInGroupsAreNumbersOnlyIfTheirColumnShowsAmounts() throws IOException {
+        assertEquals(List.of("{\"a\":\"602 123 456\",\"b\":\"100.200.300\",\"c\":1200,\"d\":1200300.5}",
+                        "{\"a\":\"420 777 888 999\",\"b\":\"100.200.301\",\"c\":950,\"d\":100200300}"),
+                read("a;b;c;d\n602 123 456;100.200.300;1 200;1.200.300,5\n"
+                        + "420 777 888 999;100.200.301;950;100.200.300\n"));
+        assertRefused("line 2: '12.345.678' in column 'n' may be an amount, or a code", "n\n12.345.678\n23.456.789\n");
+        assertEquals(List.of("{\"n\":12500}"), read("n\n12 500\n", "--decimal", "comma"));
+    }
+
+    @Test
+    void aLineThatMayBeARowIsNotDroppedAsATitle() {
+        for (String each : List.of("name,city,,", "17,,,")) {
+            assertRefused("line 1: this row may be a title", each + "\nAnn,Brno,a,b\nBob,Linz,c,d\n");
+        }
+        assertRefused("line 1: this row may be a title", ",name\na,Ann\nb,Bob\n");
+    }
+
+    @Test
+    void aRowWithoutItsKeyOrTimeIsSentOnlyIfTheUserSaysSo() throws IOException {
+        String rows = "id,at,n\n1,2026-03-01,1\n,,2\n";
+
+        assertRefused("line 3: the record has nothing in column 'id'", rows, "--key-column", "id");
+        assertRefused("line 3: the record has nothing in column 'at'", rows, "--time-column", "at");
+        assertEquals(2, read(rows, "--key-column", "id", "--time-column", "at", "--allow-missing").size());
+    }
+
+    @Test
+    void aChangeThatTheWholeValueWouldUndoIsRefused() throws IOException {
+        String whole = "{\"n\":7,\"zip\":\"01067\",\"at\":\"2026-03-01T08:00:00Z\",\"u\":{\"long\":1},\"x\":NaN}";
+        String export = "_offset,n,zip,at,u,x,_value\n0,%s," + CsvLine.of(List.of(whole)) + "\n";
+
+        assertEquals(List.of(whole), read(export.formatted("7,\"01067\",2026-03-01T08:00:00Z,1,NaN")));
+        assertEquals(List.of(whole), read(export.formatted("7.0,1067,2026-03-01 08:00:00+00:00,1,")));
+        assertRefused("column 'n' has '8', which contradicts", export.formatted("8,1067,2026-03-01T08:00Z,1,"));
+        assertRefused("column 'zip' has '', which contradicts", export.formatted("7,,2026-03-01T08:00Z,1,"));
+        assertRefused("column 'at'", export.formatted("7,1067,2026-03-02T08:00Z,1,"));
+        assertRefused("column 'n' has '1', which contradicts", "_offset,n,_value\n0,1,\\N\n");
+    }
+
+    @Test
+    void digitsThatHaveLostTheirQuotesStayText() throws IOException {
+        assertEquals(List.of("{\"zip\":\"10115\"}", "{\"zip\":\"01067\"}"), read("_offset,zip\n0,10115\n1,01067\n"));
     }
 
     @Test
@@ -157,7 +227,7 @@ class CsvFileTest {
         assertEquals(List.of("{\"address\":\"192.168.100.101\",\"seconds\":1.250}"),
                 read("address,seconds\n192.168.100.101,1.250\n"));
         assertEquals(List.of("{\"grade\":\"1-\"}", "{\"grade\":\"2\"}"), read("grade\n1-\n2\n"));
-        assertRefused("'1.250' in column 'b' may have a decimal separator", "a,b\n1.000.000,1.250\n");
+        assertRefused("'1.250' in column 'b' may have a decimal separator", "a,b\n1.000.000,1.250\n5,1.250\n");
         assertRefused("'1.250' in column 'b' may have a decimal separator", "a;b\n2,5;1.250\n");
         assertRefused("'1,250' in column 'b' may have a decimal separator", "a;b\n2.5;1,250\n");
     }
@@ -185,7 +255,8 @@ class CsvFileTest {
 
     @Test
     void anExportedEmptyValueDoesNotBecomeATombstone() throws IOException {
-        assertEquals(Arrays.asList("", null, "{\"n\":1}"), read("_offset,_key,n,_value\n0,a,,\"\"\n1,b,,\n2,c,1,\n"));
+        assertEquals(Arrays.asList("", null, "{\"n\":1}"), read("_offset,n,_value\n0,,\"\"\n1,,\\N\n2,1,\n"));
+        assertRefused("line 2: the row has no fields", "_offset,_key,n,_value\n0,a,,\n");
     }
 
     @Test
@@ -214,7 +285,8 @@ class CsvFileTest {
 
         assertRefused("line 3: the row has no fields", result);
         assertEquals(Arrays.asList("{\"n\":1}", null), read(result, "--tombstone"));
-        assertEquals(Arrays.asList("{\"id\":1,\"n\":2}", null), read("id,n\n1,2\n1,\n", "-Z", "--key-column", "id"));
+        assertEquals(Arrays.asList("{\"id\":1,\"n\":2}", null),
+                read("id,n\n1,2\n1,\n", "--tombstone", "--key-column", "id"));
     }
 
     @Test
@@ -231,27 +303,31 @@ class CsvFileTest {
     }
 
     @Test
-    void aTimeThatItsZoneRepeatsIsReported() throws IOException {
-        read("at\n2026-10-25 01:30\n2026-10-25 02:30\n", "--time-column", "at", "--time-zone", "Europe/Prague");
+    void aTimeThatItsZoneRepeatsOrSkipsIsRefused() throws IOException {
+        String[] options = {"--time-column", "at", "--time-zone", "Europe/Prague"};
 
-        assertTrue(notices.getFirst().startsWith("line 3 has a time that Europe/Prague repeats"), notices.toString());
+        assertRefused("line 3: '2026-10-25 02:30' in column 'at' is 2026-10-25 02:30, which Europe/Prague repeats",
+                "at\n2026-10-25 01:30\n2026-10-25 02:30\n", options);
+        assertRefused("which Europe/Prague skips", "at\n2026-03-29 02:30\n", options);
+        assertEquals(1, read("at\n2026-10-25 02:30+01:00\n", options).size());
+        assertEquals(1, read("at\n2018-11-04\n", "--time-column", "at", "--time-zone", "America/Sao_Paulo").size());
     }
 
     @Test
     void aRepeatedTimeIsToldApartByItsOwnOffsetOrTheNameOfItsZone() {
-        Map.of("25.10.2026 02:30 CEST", "00:30", "25.10.2026 02:30 CET", "01:30",
-                "25.10.2026 02:30+01:00 Europe/Prague", "01:30").forEach((cell, inUtc) -> {
-                    var words = List.of("--csv", "--time-column", "at", "--time-format", "dd.MM.yyyy HH:mm[XXX] z");
-                    CsvTimes times = CsvArguments.times(CsvArguments.addTo(new Grammar("test")).read(words));
+        InputTimes times = InputTimes.of("dd.MM.yyyy HH:mm[XXX] z", ZoneOffset.UTC, null);
 
-                    assertEquals(Instant.parse("2026-10-25T" + inUtc + ":00Z"),
-                            Instant.ofEpochMilli(times.timestampMs(2, "at", cell)), cell);
-                });
+        Map.of("25.10.2026 02:30 CEST", "00:30", "25.10.2026 02:30 CET", "01:30",
+                "25.10.2026 02:30+01:00 Europe/Prague", "01:30").forEach((cell, inUtc) ->
+                        assertEquals(Instant.parse("2026-10-25T" + inUtc + ":00Z"),
+                                Instant.ofEpochMilli(times.timestampMs(2, "at", cell)), cell));
+        assertThrows(Failure.class, () -> times.timestampMs(2, "at", "25.10.2026 02:30 Europe/Prague"));
     }
 
     @Test
     void theLineThatNamesTheSeparatorIsNoRowOfAFileWithoutAHeader() throws IOException {
         assertEquals(List.of("{\"a\":1,\"b\":2}"), read("sep=;\n1;2\n", "--columns", "a,b"));
+        assertEquals(List.of("{\"a\":1,\"b\":2}"), read("sep=\t\n1\t2\n", "--columns", "a,b"));
     }
 
     @Test

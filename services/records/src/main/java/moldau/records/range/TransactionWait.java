@@ -1,13 +1,14 @@
-package moldau.cli.topic;
+package moldau.records.range;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.cli.terminal.Terminal;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
@@ -24,29 +25,39 @@ import moldau.wire.batch.Records;
 /// |---|---|
 /// | ends | goes on |
 /// | hides no committed record | is whole, and ends there |
-/// | hides committed records | waits for the client's API timeout, and then fails |
-final class TransactionWait {
+/// | hides committed records | waits for a while, and then fails |
+public final class TransactionWait {
     /// A producer hears that its commit has succeeded a moment before the partitions do.
     private static final long MARKER_MS = 2_000;
 
-    private final Terminal terminal;
     private final PlainConsumer consumer;
     private final ClusterAdmin admin;
+    private final long waitMsMax;
+    private final Consumer<String> notice;
     private final Map<TopicPartition, Stop> stops = new HashMap<>();
 
     /// @param offset the transaction's first
     private record Stop(long offset, long sinceMs, boolean hidesCommitted) {}
 
-    TransactionWait(Terminal terminal, PlainConsumer consumer, ClusterAdmin admin) {
-        this.terminal = terminal;
+    /// @param notice is told what is waited for, and which uncommitted records are left out
+    public TransactionWait(PlainConsumer consumer, ClusterAdmin admin, long waitMsMax, Consumer<String> notice) {
         this.consumer = consumer;
         this.admin = admin;
+        this.waitMsMax = waitMsMax;
+        this.notice = notice;
+    }
+
+    /// Begins the wait in all these partitions at once, for a caller that reads one after the other.
+    public void beginIn(Collection<TopicPartition> partitions) {
+        long nowMs = admin.links().nowMs();
+        consumer.endOffsets(partitions).forEach((each, stable) -> stops.put(each, new Stop(stable, nowMs, false)));
     }
 
     /// Looks at the partitions in which the consumer has not come to its end, after a poll without records.
     ///
     /// @param ends none above its high watermark; one is lowered if nothing committed is left before it
-    void check(Map<TopicPartition, Long> ends) {
+    /// @throws Failure if committed records have stayed hidden for too long
+    public void check(Map<TopicPartition, Long> ends) {
         List<TopicPartition> unfinished = consumer.assignment().stream()
                 .filter(each -> consumer.position(each) < ends.getOrDefault(each, 0L)).toList();
         if (unfinished.isEmpty()) return;
@@ -64,16 +75,16 @@ final class TransactionWait {
         long waitedMs = nowMs - stop.sinceMs;
         if (waitedMs < MARKER_MS) return false;
         if (stop.hidesCommitted) {
-            if (waitedMs >= admin.links().timeoutMs()) throw failure(partition, stable, waitedMs);
+            if (waitedMs >= waitMsMax) throw failure(partition, stable, waitedMs);
             return false;
         }
         long position = consumer.position(partition);
         if (!hasCommitted(partition, position, end)) {
-            terminal.err().println("% " + partition + ": offsets " + position + " to " + (end - 1)
+            notice.accept(partition + ": offsets " + position + " to " + (end - 1)
                     + " are left out, because their transactions are open or aborted");
             return true;
         }
-        terminal.err().println("% " + partition + ": waiting for the open transaction at offset " + stable
+        notice.accept(partition + ": waiting for the open transaction at offset " + stable
                 + ", which hides committed records");
         stops.put(partition, new Stop(stable, stop.sinceMs, true));
         return false;
