@@ -25,8 +25,8 @@ final class WorkerJar {
     /// Writes a jar that belongs before Apache's on the class path.
     static void write(ApacheJars apache, Path target) throws IOException {
         try (var out = new ZipOutputStream(Files.newOutputStream(target))) {
-            for (String each : List.of(CONVERTER, CONVERTER + "$OwnJars", RestProtection.EXTENSION, NullRedirection.TARGET,
-                    RestAdmission.class.getName(), RestAdmission.Verdict.class.getName())) {
+            for (String each : List.of(CONVERTER, CONVERTER + "$OwnJars", RestProtection.EXTENSION,
+                    NullRedirection.TARGET, RestAdmission.class.getName(), RestAdmission.Verdict.class.getName())) {
                 String file = each.replace('.', '/') + ".class";
                 out.putNextEntry(new ZipEntry(file));
                 try (InputStream in = WorkerJar.class.getResourceAsStream("/" + file)) {
