@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import moldau.base.Printable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -30,6 +31,8 @@ final class YamlReader {
     /// The values of these keys are documents in other languages, and no names.
     private static final Set<String> DOCUMENTS =
             Set.of(DeclaredSchema.SCHEMA, DeclaredSchema.METADATA, DeclaredSchema.RULES);
+    /// Between Persian or Indic letters, and between emoji, a joiner shows in the shape of its neighbours.
+    private static final Pattern SHAPING_JOINER = Pattern.compile("(?<=\\P{ASCII})[\\u200C\\u200D](?=\\P{ASCII})");
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final Set<Tag> TAGS =
             Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.SEQ, Tag.MAP);
@@ -74,6 +77,7 @@ final class YamlReader {
         String where = e.getContextMark().map(it -> " (" + context + " from line " + (it.getLine() + 1) + ")")
                 .orElse("");
         String hint = (context + e.getProblem()).contains("alias") ? "; a text that begins with * needs quotes" : "";
+        if (text.startsWith("```")) hint += "; remove the lines with ```, which are Markdown's";
         int invisible = firstInvisible(text);
         if (invisible >= 0) hint += "; line " + firstLineWith(text, invisible) + " has " + named(invisible);
         return new FileProblem(e.getProblemMark().map(it -> it.getLine() + 1).orElse(1),
@@ -86,8 +90,8 @@ final class YamlReader {
 
     /// Returns the first character that a reader would overlook or take for a space, or -1 if there is none.
     static int firstInvisible(String text) {
-        return text.codePoints().filter(each -> each != ' ' && each != '\n' && !Printable.isVisible(each)).findFirst()
-                .orElse(-1);
+        return SHAPING_JOINER.matcher(text).replaceAll("").codePoints()
+                .filter(each -> each != ' ' && each != '\n' && !Printable.isVisible(each)).findFirst().orElse(-1);
     }
 
     private static String named(int character) {

@@ -34,6 +34,7 @@ class ClusterFileTest {
             acls:|- {principal: a, deny: all, topic: 'a\u202f*'} => 2 => U+202F
             owns: {prefixes: [a, b\u00ad]} => 1 => U+00AD (soft hyphen)
             schemas:|  subjects:|    a\u3000b: => 3 => U+3000
+            ```yaml|topics:|``` => 1 => Markdown
             topics: &t|  a: *t => 1 => alias of itself
             topics:|  - a => 1 => not a list
             topics:|  a b: => 2 => only ASCII
@@ -87,7 +88,8 @@ class ClusterFileTest {
     }
 
     @Test
-    void aSchemaMayHaveInvisibleCharacters() {
+    void aSchemaMayHaveInvisibleCharactersAndAnEmojiItsJoiner() {
+        assertEquals("👩\u200d🔬", YamlReader.read("user: 👩\u200d🔬").get("user").text());
         assertEquals("10\u00a0kg", YamlReader.read("schema: 10\u00a0kg").get("schema").text());
     }
 
