@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import moldau.records.format.TimeValue;
 import moldau.records.json.PlainJson;
 import moldau.records.value.FieldPath;
 import moldau.records.value.RecordFields;
@@ -112,8 +113,8 @@ final class ChartTally {
             return;
         }
         if (step < firstKnownStep) return;
-        List<Object> values = measure == Measure.COUNT ? List.of(BigDecimal.ONE) : field.allWithDecimalsIn(record);
-        List<Object> labels = by == null ? Collections.singletonList(null) : by.allWithDecimalsIn(record);
+        List<Object> values = measure == Measure.COUNT ? List.of(BigDecimal.ONE) : field.allIn(record);
+        List<Object> labels = by == null ? Collections.singletonList(null) : by.allIn(record);
         // `items.*.price` by `items.*.sku` gives each price to its own item.
         boolean arePaired = measure != Measure.COUNT && by != null && field.sharesElementsWith(by)
                 && values.size() == labels.size();
@@ -140,7 +141,7 @@ final class ChartTally {
 
     private static String label(Object value) {
         if (value == null) return null;
-        String text = value instanceof String string ? string : PlainJson.write(value);
+        String text = value instanceof String || value instanceof TimeValue ? value.toString() : PlainJson.write(value);
         return text.length() <= LABEL_CHARS_MAX ? text : text.substring(0, LABEL_CHARS_MAX) + "…";
     }
 

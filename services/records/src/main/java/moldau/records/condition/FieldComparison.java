@@ -5,16 +5,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
-import moldau.records.format.DataType;
 import moldau.records.format.EpochUnit;
-import moldau.records.format.LogicalType;
 import moldau.records.format.TimeText;
+import moldau.records.format.TimeValue;
 import moldau.records.json.PlainJson;
 import moldau.records.value.FieldPath;
 import moldau.records.value.RecordFields;
@@ -36,11 +37,12 @@ final class FieldComparison implements Predicate<RecordFields> {
     /// Null unless the wanted value is a time.
     private final Instant wantedTime;
     private final LocalTime wantedTimeOfDay;
-    private final Duration wantedSinceMidnight;
-    private final Duration wantedLength;
+    private final Map<TimeValue.Kind, TimeValue> wantedOfKind = new HashMap<>();
     private final boolean isWholeDay;
     /// Null unless the sign is `contains`.
     private final WordSearch contained;
+    /// Whether some record has had the field, even if only as a null or in its schema.
+    private boolean isKnown;
     private boolean wasCompared;
     /// A value of the field that could not be compared with the wanted one.
     private Object incomparable;
@@ -57,9 +59,6 @@ final class FieldComparison implements Predicate<RecordFields> {
         this.wanted = value(value);
         this.wantedTime = wanted instanceof String text ? TimeText.parse(text) : null;
         this.wantedTimeOfDay = wanted instanceof String text ? TimeText.timeOfDay(text) : null;
-        this.wantedSinceMidnight = wantedTimeOfDay != null ? Duration.ofNanos(wantedTimeOfDay.toNanoOfDay())
-                : (Duration) LogicalType.TIME_TEXT.meaningOf(wanted, null);
-        this.wantedLength = (Duration) LogicalType.DURATION_TEXT.meaningOf(wanted, null);
         this.isWholeDay = wantedTime != null && TimeText.isDate((String) wanted);
         this.contained = this.sign.equals("contains") ? new WordSearch(String.valueOf(wanted)) : null;
     }
@@ -104,19 +103,18 @@ final class FieldComparison implements Predicate<RecordFields> {
             if (timeMs >= 0 && timeMs < TIME_MAX_MS) return acceptsOrder(orderOfTime(Instant.ofEpochMilli(timeMs)));
         }
         if (unread.check(record, path)) return false;
-        DataType.Logical type = path.logicalTypeIn(record);
-        for (Object each : path.allIn(record)) if (accepts(each, type)) return true;
+        if (!isKnown) isKnown = path.isKnownIn(record);
+        for (Object each : path.allIn(record)) if (accepts(each)) return true;
         return false;
     }
 
-    /// @param type null if the value means what it shows
-    private boolean accepts(Object found, DataType.Logical type) {
+    private boolean accepts(Object found) {
         if (found == null) return wanted == null && sign.equals("=");
         if (contained != null) {
             wasCompared = true;
             return contained.isIn(found.toString());
         }
-        int order = type == null ? order(found) : order(found, type);
+        int order = found instanceof TimeValue time ? order(time) : order(found);
         return order == INCOMPARABLE ? isEqualOrNot(found) : acceptsOrder(order);
     }
 
@@ -140,15 +138,16 @@ final class FieldComparison implements Predicate<RecordFields> {
         return asksEquality && Objects.equals(found, wanted) == sign.equals("=");
     }
 
-    /// A time that is spelled as a number can be compared with a time, and also with a number.
-    private int order(Object found, DataType.Logical type) {
-        Duration length = type.type().kind() == LogicalType.Kind.DURATION ? wantedLength : wantedSinceMidnight;
-        return switch (type.meaningOf(found)) {
-            case BigDecimal number when wanted instanceof BigDecimal other -> number.compareTo(other);
-            case Instant time when wantedTime != null -> orderOfTime(time);
-            case Duration time when length != null -> time.compareTo(length);
-            case null, default -> wantedTime != null && type.isNumber() ? INCOMPARABLE : order(found);
-        };
+    private int order(TimeValue found) {
+        if (!(wanted instanceof String text)) return INCOMPARABLE;
+        if (found.kind().hasDate() && wantedTime != null) {
+            return found.isInfinite() ? Long.signum(found.seconds())
+                    : orderOfTime(Instant.ofEpochSecond(found.seconds(), found.nanos()));
+        }
+        TimeValue other = wantedOfKind.computeIfAbsent(found.kind(), kind -> TimeValue.parse(kind, text));
+        if (other != null) return found.compareTo(other);
+        // A time may be compared with its beginning, such as `2026-03`.
+        return isBeginningOf(found.toString(), text) ? found.toString().compareTo(text) : INCOMPARABLE;
     }
 
     private int orderOfTime(Instant time) {
@@ -179,7 +178,7 @@ final class FieldComparison implements Predicate<RecordFields> {
         return text.compareTo(other);
     }
 
-    /// Plain JSON has an infinity as a `Double`, and a value with a schema as a text. `NaN` has no order.
+    /// An infinity is a `Double`, or a text in strict JSON. `NaN` has no order.
     private static int orderOfInfinite(Object found) {
         return switch (found instanceof Double || found instanceof String ? found.toString() : "") {
             case "Infinity" -> 1;

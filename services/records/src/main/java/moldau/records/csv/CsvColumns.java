@@ -1,6 +1,5 @@
 package moldau.records.csv;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -12,10 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.records.format.DataType;
 import moldau.records.value.ExportedBytes;
 import moldau.records.value.FieldPath;
-import moldau.records.value.NumberText;
 import moldau.records.value.RecordFields;
 
 /// The columns in which records are exported: the records' own parts, and then the outermost fields of their values.
@@ -102,7 +99,8 @@ public final class CsvColumns {
         if (isInFields(record)) {
             List<String> nulls = record.names().stream().filter(each -> record.object().get(each) == null).toList();
             if (!nulls.isEmpty()) cells.put(NULLS, nulls);
-            List<String> nonfinite = record.names().stream().filter(it -> field(record, it) instanceof Double).toList();
+            List<String> nonfinite =
+                    record.names().stream().filter(it -> record.exported(it) instanceof Double).toList();
             if (isPlain && !nonfinite.isEmpty()) cells.put(NONFINITE, nonfinite);
         } else {
             cells.put(VALUE, wholeValue(record.evolvedValue()));
@@ -124,19 +122,6 @@ public final class CsvColumns {
         Collection<Object> values = record.object().values();
         return !record.isMoreThanItsFields() && !values.stream().allMatch(CsvCells::looksMissing)
                 && values.stream().allMatch(each -> isPlain && each instanceof Double || ExportedCell.keeps(each));
-    }
-
-    private static Object field(RecordFields record, String name) {
-        Object field = record.object().get(name);
-        return record.withSchema(false) == null ? field : asDeclared(field, FieldPath.ofValue(name), record);
-    }
-
-    /// JSON has quotes around Protobuf's 64-bit numbers, and around NaN and the infinities.
-    private static Object asDeclared(Object field, FieldPath path, RecordFields record) {
-        if (!(field instanceof String text)) return field;
-        if (!path.typeIn(record).latest().branches().stream().allMatch(DataType::isNumber)) return text;
-        Number number = NumberText.finite(text) instanceof BigDecimal finite ? finite : NumberText.notFinite(text);
-        return number == null ? text : number;
     }
 
     /// The first column that this record needs and the header lacks. It is null if there is none, and always if the
@@ -171,7 +156,7 @@ public final class CsvColumns {
         columns.forEach((name, path) -> row.add(cell(record, name, path)));
         Map<String, Object> cells = additions.isEmpty() ? Map.of() : cells(record);
         for (String each : additions) row.add(cells.get(each));
-        return writer.row(names(), row, name -> columns.get(name).typeIn(record) != DataType.Simple.ANY);
+        return writer.row(names(), row, name -> columns.get(name).isDeclaredIn(record));
     }
 
     private Object cell(RecordFields record, String name, FieldPath path) {
@@ -180,6 +165,6 @@ public final class CsvColumns {
         boolean isMarked = name.equals(VALUE) && record.stored().value() == null && columns.containsKey(OFFSET);
         if (isMarked) return wholeValue(null);
         if (path.inner() == null) return path.exportedIn(record);
-        return isChosen ? asDeclared(path.exportedIn(record), path, record) : field(record, name);
+        return isChosen ? path.exportedIn(record) : record.exported(name);
     }
 }

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
@@ -42,7 +41,6 @@ final class AvroDefaults {
     private static Object ofJson(Schema schema, String json) {
         Schema record = Schema.createRecord("Default", null, null, false, List.of(new Schema.Field("value", schema)));
         var bytes = ByteBuffer.wrap(AvroWriting.writeDefault(schema, PlainJson.read(json)));
-        AvroPlan plan = AvroPlan.of(record, FieldSelection.ALL);
-        return ((Map<?, ?>) AvroReading.read(plan, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED)).get("value");
+        return ((Map<?, ?>) AvroReading.tree(record, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED)).get("value");
     }
 }

@@ -6,9 +6,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.records.json.MemoryMeter;
@@ -19,8 +16,8 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
-/// Decodes Avro's binary encoding to JSON, in either [JsonSpelling]. In the plain spelling, a union value whose branch
-/// would be ambiguous becomes a [NamedBranch], so that it encodes to the same bytes again.
+/// Streams Avro's binary encoding into a sink, in either [JsonSpelling]. In the plain spelling, a union's branch is
+/// named where its value alone would be encoded as another one.
 ///
 /// Avro's own readers are unsafe in a broker: they trust the lengths in a record, and load classes that a schema names.
 final class AvroReading {
@@ -35,6 +32,7 @@ final class AvroReading {
     private final int size;
     private final boolean isStandard;
     private final MemoryMeter meter;
+    private ValueSink sink;
     private int values;
     private int comparisons;
     /// The characters of the field names and symbols decoded so far. They come from the schema, so the record's size
@@ -49,25 +47,28 @@ final class AvroReading {
                 null);
     }
 
-    static Object read(AvroPlan plan, ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+    static void read(Schema schema, ByteBuffer payload, JsonSpelling spelling, ValueSink sink, MemoryMeter meter) {
         meter.need((long) payload.remaining() * DecodingLimits.CHAR_BYTES);
         var reading = new AvroReading(payload, spelling, meter);
-        // Confluent's serializers write a value that consists only of bytes as it is, without Avro's length.
-        if (plan.type == Schema.Type.BYTES) {
-            byte[] bytes = new byte[payload.remaining()];
-            payload.get(payload.position(), bytes);
-            return reading.binary(plan.schema, bytes);
-        }
+        reading.sink = sink;
         try {
-            Object value = reading.value(plan, 0);
+            // Confluent's serializers write a value that consists only of bytes as it is, without Avro's length.
+            if (schema.getType() == Schema.Type.BYTES) reading.binary(schema, reading.bytes(payload.remaining()));
+            else reading.value(schema, 0);
             if (!reading.in.isEnd()) throw new IllegalArgumentException(
                     "the data has extra bytes after the end of the value");
-            return value;
         } catch (EOFException e) {
             throw new IllegalArgumentException("the data ends before the value is complete");
         } catch (IOException | AvroRuntimeException | UnsupportedOperationException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    /// Returns a value as [ParsedSchema#decode] does.
+    static Object tree(Schema schema, ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        var tree = new ValueTree(true);
+        read(schema, payload, spelling, tree, meter);
+        return ValueTree.spelled(tree.value());
     }
 
     private void count(int depth) {
@@ -76,43 +77,55 @@ final class AvroReading {
                 "the data has more than " + VALUES_MAX + " values");
     }
 
-    private Object value(AvroPlan plan, int depth) throws IOException {
+    private void value(Schema schema, int depth) throws IOException {
         count(depth);
-        Schema schema = plan.schema;
         meter.need(2 * PlainJson.VALUE_BYTES + (isContainer(schema) ? PlainJson.CONTAINER_BYTES : 0));
-        return switch (plan.type) {
-            case NULL -> null;
-            case BOOLEAN -> in.readBoolean();
-            case INT -> AvroTime.shown(isStandard ? null : schema.getLogicalType(), in.readInt());
-            case LONG -> AvroTime.shown(isStandard ? null : schema.getLogicalType(), in.readLong());
-            case FLOAT -> in.readFloat();
-            case DOUBLE -> in.readDouble();
-            case STRING -> string();
+        switch (schema.getType()) {
+            case NULL -> sink.nothing();
+            case BOOLEAN -> sink.bool(in.readBoolean());
+            case INT -> AvroTime.push(isStandard ? null : schema.getLogicalType(), in.readInt(), sink);
+            case LONG -> AvroTime.push(isStandard ? null : schema.getLogicalType(), in.readLong(), sink);
+            case FLOAT -> sink.real(in.readFloat());
+            case DOUBLE -> sink.real(in.readDouble());
+            case STRING -> sink.text(string());
             case BYTES -> binary(schema, bytes(in.readLong()));
             case FIXED -> binary(schema, bytes(schema.getFixedSize()));
-            case ENUM -> counted(symbol(schema));
-            case UNION -> union(plan, depth + 1);
-            case ARRAY -> list(plan.part(0), depth + 1);
-            case MAP -> map(plan.part(0), depth + 1);
-            case RECORD -> record(plan, depth + 1);
-        };
-    }
-
-    private NamedRecord record(AvroPlan plan, int depth) throws IOException {
-        var fields = new NamedRecord(plan.schema.getFullName());
-        for (int i = 0; i < plan.partCount(); i++) {
-            AvroPlan field = plan.part(i);
-            if (field.isSkipped()) skip(field, depth);
-            else fields.put(counted(plan.names[i]), value(field, depth));
+            case ENUM -> sink.text(counted(symbol(schema)));
+            case UNION -> union(schema, depth + 1);
+            case ARRAY -> {
+                sink.beginList();
+                elements(schema.getElementType(), true, depth + 1);
+                sink.endList();
+            }
+            case MAP -> {
+                sink.beginObject(null);
+                entries(schema.getValueType(), true, depth + 1);
+                sink.endObject();
+            }
+            case RECORD -> record(schema, depth + 1);
         }
-        return fields;
     }
 
-    /// Checks a value as [#value] does, without building it. The sizes with which a writer may announce the blocks of
-    /// an array are not used, because a jump would hide corrupt elements.
-    private void skip(AvroPlan plan, int depth) throws IOException {
+    private void record(Schema schema, int depth) throws IOException {
+        sink.beginObject(schema.getFullName());
+        for (Schema.Field each : schema.getFields()) {
+            boolean isWanted = sink.field(each.name());
+            if (isWanted) counted(each.name());
+            part(each.schema(), isWanted, depth);
+        }
+        sink.endObject();
+    }
+
+    private void part(Schema schema, boolean isWanted, int depth) throws IOException {
+        if (isWanted) value(schema, depth);
+        else skip(schema, depth);
+    }
+
+    /// Checks a value as [#value] does, without the sink. The sizes with which a writer may announce the blocks of an
+    /// array are not used, because a jump would hide corrupt elements.
+    private void skip(Schema schema, int depth) throws IOException {
         count(depth);
-        switch (plan.type) {
+        switch (schema.getType()) {
             case NULL -> { }
             case BOOLEAN -> in.readBoolean();
             case INT -> in.readInt();
@@ -120,13 +133,13 @@ final class AvroReading {
             case FLOAT -> in.readFloat();
             case DOUBLE -> in.readDouble();
             case STRING, BYTES -> in.skipFixed(checked(in.readLong()));
-            case FIXED -> in.skipFixed(checked(plan.schema.getFixedSize()));
-            case ENUM -> symbol(plan.schema);
-            case UNION -> skip(plan.part(index(plan.partCount())), depth + 1);
-            case ARRAY -> list(plan.part(0), depth + 1);
-            case MAP -> map(plan.part(0), depth + 1);
+            case FIXED -> in.skipFixed(checked(schema.getFixedSize()));
+            case ENUM -> symbol(schema);
+            case UNION -> skip(schema.getTypes().get(index(schema.getTypes().size())), depth + 1);
+            case ARRAY -> elements(schema.getElementType(), false, depth + 1);
+            case MAP -> entries(schema.getValueType(), false, depth + 1);
             case RECORD -> {
-                for (int i = 0; i < plan.partCount(); i++) skip(plan.part(i), depth + 1);
+                for (Schema.Field each : schema.getFields()) skip(each.schema(), depth + 1);
             }
         }
     }
@@ -136,15 +149,29 @@ final class AvroReading {
         return type == Schema.Type.RECORD || type == Schema.Type.MAP || type == Schema.Type.ARRAY;
     }
 
-    private Object union(AvroPlan union, int depth) throws IOException {
-        AvroPlan chosen = union.part(index(union.partCount()));
-        Schema branch = chosen.schema;
-        Object value = value(chosen, depth);
+    private void union(Schema union, int depth) throws IOException {
+        Schema branch = union.getTypes().get(index(union.getTypes().size()));
         // Confluent's deserializer returns the value of an outermost union without its branch.
-        if (isStandard) return value == null || depth == 1 ? value : Map.of(counted(branch.getFullName()), value);
-        // A part of a record is never encoded again, and so needs no name.
-        if (chosen.isPartial() || tellsItsBranch(union.schema, branch, value)) return value;
-        return new NamedBranch(counted(branch.getFullName()), value);
+        if (!sink.namesBranches() || branch.isNullable() || (isStandard ? depth == 1 : isUnmistakable(union, branch))) {
+            value(branch, depth);
+            return;
+        }
+        ValueSink target = sink;
+        var tree = new ValueTree(true);
+        sink = tree;
+        value(branch, depth);
+        sink = target;
+        Object value = tree.value();
+        boolean isNamed = isStandard
+                || !tellsItsBranch(union, branch, isContainer(branch) ? value : ValueTree.spelled(value));
+        ValueTree.push(isNamed ? new NamedBranch(counted(branch.getFullName()), value) : value, sink);
+    }
+
+    /// An optional value has no other branch, but an object with one field may look like the name of one.
+    private static boolean isUnmistakable(Schema union, Schema branch) {
+        boolean mayHaveOneField = branch.getType() == Schema.Type.MAP
+                || branch.getType() == Schema.Type.RECORD && branch.getFields().size() == 1;
+        return union.getTypes().size() == 2 && union.isNullable() && !mayHaveOneField;
     }
 
     private boolean tellsItsBranch(Schema union, Schema branch, Object value) {
@@ -169,27 +196,19 @@ final class AvroReading {
         return name;
     }
 
-    private List<Object> list(AvroPlan element, int depth) throws IOException {
-        var list = new ArrayList<>();
+    private void elements(Schema element, boolean isWanted, int depth) throws IOException {
         for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
-            for (long i = 0; i < count; i++) {
-                if (element.isSkipped()) skip(element, depth);
-                else list.add(value(element, depth));
-            }
+            for (long i = 0; i < count; i++) part(element, isWanted, depth);
         }
-        return list;
     }
 
-    private Map<String, Object> map(AvroPlan value, int depth) throws IOException {
-        var map = new LinkedHashMap<String, Object>();
+    private void entries(Schema value, boolean isWanted, int depth) throws IOException {
         for (long count = in.readMapStart(); count > 0; count = in.mapNext()) {
             for (long i = 0; i < count; i++) {
                 String key = string();
-                if (value.isSkipped()) skip(value, depth);
-                else map.put(key, value(value, depth));
+                part(value, isWanted && sink.field(key), depth);
             }
         }
-        return map;
     }
 
     private String symbol(Schema schema) throws IOException {
@@ -218,16 +237,16 @@ final class AvroReading {
         return bytes;
     }
 
-    private Object binary(Schema schema, byte[] bytes) {
+    private void binary(Schema schema, byte[] bytes) {
         if (isStandard) {
             // JSON escapes a control character with six characters.
             meter.need(5L * bytes.length * DecodingLimits.CHAR_BYTES);
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
-        if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal && bytes.length > 0
+            sink.text(new String(bytes, StandardCharsets.ISO_8859_1));
+        } else if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal && bytes.length > 0
                 && bytes.length <= DECIMAL_BYTES_MAX) {
-            return new BigDecimal(new BigInteger(bytes), decimal.getScale());
+            sink.decimal(new BigDecimal(new BigInteger(bytes), decimal.getScale()));
+        } else {
+            sink.bytes(bytes);
         }
-        return Base64.getEncoder().encodeToString(bytes);
     }
 }

@@ -6,8 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.function.Function;
-import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
@@ -155,14 +153,11 @@ final class AvroSchema implements ParsedSchema {
         return new AvroTypes().declaration(schema);
     }
 
-    @Override
-    public Evolution evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
-        return writer instanceof AvroSchema other && !other.whole.equals(whole)
-                ? new AvroEvolution(schema, other.schema, meter) : null;
-    }
-
     private static FieldType.Kind kind(Schema type) {
         if (type.getLogicalType() instanceof LogicalTypes.Decimal) return FieldType.Kind.NUMBER;
+        if (AvroTypes.logicalType(type) != null && type.getType() != Schema.Type.STRING && !type.isUnion()) {
+            return FieldType.Kind.ANY;
+        }
         return switch (type.getType()) {
             // A time is given as a text or as a number.
             case INT, LONG -> type.getLogicalType() == null ? FieldType.Kind.NUMBER : FieldType.Kind.ANY;
@@ -179,9 +174,13 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter) {
-        AvroPlan plan = AvroPlan.of(schema, wanted);
-        return payload -> AvroReading.read(plan, payload, spelling, meter);
+    public void read(ByteBuffer payload, ValueSink sink, MemoryMeter meter) {
+        AvroReading.read(schema, payload, JsonSpelling.PLAIN, sink, meter);
+    }
+
+    @Override
+    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        return AvroReading.tree(schema, payload, spelling, meter);
     }
 
     @Override

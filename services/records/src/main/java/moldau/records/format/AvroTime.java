@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import org.apache.avro.LogicalType;
 
 /// Avro's logical types of dates and times, as ISO 8601 spells them.
@@ -16,23 +15,22 @@ final class AvroTime {
 
     private AvroTime() {}
 
+    /// Gives a sink the time that a number counts, or the number itself if it is no time.
+    ///
     /// @param type null for none
-    /// @return the number itself if it is no time
-    static Object shown(LogicalType type, long number) {
-        if (type == null) return number;
-        String name = type.getName();
-        try {
-            if (name.equals("date")) return LocalDate.ofEpochDay(number).toString();
-            if (name.startsWith("time-")) {
-                return DateTimeFormatter.ISO_TIME.format(LocalTime.ofNanoOfDay(Math.multiplyExact(number, unit(name))));
-            }
-            if (!name.contains("timestamp-")) return number;
+    static void push(LogicalType type, long number, ValueSink sink) {
+        String name = type == null ? "" : type.getName();
+        boolean isOfDay = name.startsWith("time-");
+        if (name.equals("date")) {
+            sink.time(TimeValue.Kind.DATE, number * TimeValue.DAY_SECONDS, 0);
+        } else if (isOfDay ? number >= 0 && number < TimeValue.DAY_SECONDS * NANOS / unit(name)
+                : name.contains("timestamp-")) {
             long perSecond = NANOS / unit(name);
-            Instant at = Instant.ofEpochSecond(number / perSecond, number % perSecond * unit(name));
-            return name.startsWith("local-") ? DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(at.atOffset(ZoneOffset.UTC))
-                    : at.toString();
-        } catch (DateTimeException | ArithmeticException e) {
-            return number;
+            TimeValue.Kind kind = isOfDay ? TimeValue.Kind.TIME_OF_DAY
+                    : name.startsWith("local-") ? TimeValue.Kind.LOCAL_DATE_TIME : TimeValue.Kind.INSTANT;
+            sink.time(kind, Math.floorDiv(number, perSecond), (int) (Math.floorMod(number, perSecond) * unit(name)));
+        } else {
+            sink.integer(number);
         }
     }
 

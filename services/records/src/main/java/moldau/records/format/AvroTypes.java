@@ -1,11 +1,13 @@
 package moldau.records.format;
 
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import moldau.records.format.DataType.Simple;
 import moldau.records.format.DataType.Time;
 import org.apache.avro.LogicalTypes;
@@ -54,6 +56,17 @@ final class AvroTypes {
         };
     }
 
+    /// Returns the stored form of a time or a decimal that is given in what it means; otherwise the value itself.
+    static Object stored(Schema schema, Object value) {
+        boolean isMeant = switch (schema.getType()) {
+            case INT, LONG -> value instanceof String;
+            case BYTES, FIXED, RECORD -> value instanceof BigDecimal || value instanceof String;
+            default -> false;
+        };
+        return isMeant && !(schema.getLogicalType() instanceof LogicalTypes.Decimal) && logicalType(schema) != null
+                ? new AvroTypes().of(schema).stored(value) : value;
+    }
+
     private DataType of(Schema schema) {
         LogicalType logical = schema.isUnion() ? null : logicalType(schema);
         if (logical == null) return spelled(schema);
@@ -84,6 +97,8 @@ final class AvroTypes {
     private DataType record(Schema schema) {
         var fields = new DataType.Fields(schema.getFullName(), ConnectMetadata.of(schema.getObjectProps()));
         records.put(schema, fields);
+        fields.alias(schema.getAliases(), schema.getFields().stream()
+                .collect(Collectors.toMap(Schema.Field::name, Schema.Field::aliases)));
         for (Schema.Field each : schema.getFields()) fields.add(each.name(), declaration(each.schema(), each));
         return fields;
     }

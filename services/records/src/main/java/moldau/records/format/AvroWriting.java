@@ -68,10 +68,11 @@ final class AvroWriting {
     static byte[] withoutLength(Schema schema, Object value, JsonSpelling spelling) {
         var writing = new AvroWriting();
         writing.spelling = spelling;
-        return writing.binary(schema, value, "");
+        return writing.binary(schema, spelling == JsonSpelling.PLAIN ? AvroTypes.stored(schema, value) : value, "");
     }
 
-    private void value(Schema schema, Object value, String path) throws IOException {
+    private void value(Schema schema, Object given, String path) throws IOException {
+        Object value = presetDepth == 0 && spelling == JsonSpelling.PLAIN ? AvroTypes.stored(schema, given) : given;
         switch (schema.getType()) {
             case NULL -> {
                 if (value != null) throw misfit(schema, value, path);

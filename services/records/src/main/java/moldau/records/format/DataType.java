@@ -7,10 +7,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import moldau.records.json.PlainJson;
 
-/// The type that a schema declares for a value, at every level, in terms that all formats share. It describes what
-/// [ParsedSchema#decode] gives in the plain spelling, without the names of union branches. SQL, Parquet, conditions,
-/// charts and the converter all take the meaning of a value from here.
+/// How a schema stores a value, at every level, in terms that all formats share. It describes what
+/// [ParsedSchema#decode] gives in the plain spelling. Whoever reads values takes their [ValueType] instead.
 public sealed interface DataType {
     enum Simple implements DataType {
         /// The schema leaves the type open, or there is no schema.
@@ -43,6 +44,26 @@ public sealed interface DataType {
         /// See [LogicalType#meaningOf].
         public Object meaningOf(Object value) {
             return type.meaningOf(value, scale);
+        }
+
+        /// Returns a [TimeValue] or a `BigDecimal`, or null if the value is none of this type.
+        Object meant(Object stored) {
+            return type.meant(stored, scale);
+        }
+
+        /// Whether this is the one way in which [#stored] spells that meaning.
+        boolean spells(Object meant, Object stored) {
+            if (type.isCount()) return !((TimeValue) meant).isInfinite();
+            Object again = type.stored(meant, this);
+            return again != null
+                    && PlainJson.write(PlainJson.sorted(again)).equals(PlainJson.write(PlainJson.sorted(stored)));
+        }
+
+        @Override
+        public Object stored(Object given) {
+            Object meant = isDecimal() || !(given instanceof String text) ? given
+                    : TimeValue.parse(type.timeType().kind(), text);
+            return type.stored(meant, this) instanceof Object stored ? stored : given;
         }
 
         public boolean isDecimal() {
@@ -135,6 +156,9 @@ public sealed interface DataType {
         private final Map<String, Declaration> declarations = new HashMap<>();
         private final String name;
         private final ConnectMetadata connect;
+        /// Null unless it is a record of Avro, which reads only those of its own name and its aliases.
+        private Set<String> typeAliases;
+        private Map<String, Set<String>> fieldAliases = Map.of();
 
         Fields(String name, ConnectMetadata connect) {
             this.name = name;
@@ -145,6 +169,22 @@ public sealed interface DataType {
         void add(String field, Declaration declaration) {
             types.put(field, declaration.type());
             declarations.put(field, declaration);
+        }
+
+        /// Notes Avro's former names. Called only while the type is being built from a schema.
+        void alias(Set<String> ofType, Map<String, Set<String>> ofFields) {
+            typeAliases = ofType;
+            fieldAliases = ofFields;
+        }
+
+        Set<String> aliasesOf(String field) {
+            return fieldAliases.getOrDefault(field, Set.of());
+        }
+
+        /// Whether this is a later version of that record, and not the type of another event.
+        boolean reads(Fields written) {
+            return typeAliases == null || typeAliases.contains(written.name)
+                    || ("." + name).endsWith("." + written.name.substring(written.name.lastIndexOf('.') + 1));
         }
 
         /// Returns the record's or message's name, or null if it has none.
@@ -169,6 +209,17 @@ public sealed interface DataType {
         public DataType field(String name) {
             return types.getOrDefault(name, Simple.ANY);
         }
+    }
+
+    /// Returns a value of JSON with its times and decimals as this type stores them, if they are given in what they
+    /// mean. The value itself is not changed.
+    default Object stored(Object given) {
+        if (this instanceof Simple) return given;
+        if (given instanceof List<?> list) return list.stream().map(element()::stored).toList();
+        if (!(given instanceof Map<?, ?> map)) return given;
+        var copy = new LinkedHashMap<Object, Object>(map);
+        copy.replaceAll((name, each) -> field((String) name).stored(each));
+        return copy;
     }
 
     /// The type of a field or of a map's entry.

@@ -19,10 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 
@@ -36,6 +34,7 @@ final class JsonSchema implements ParsedSchema {
     private final Object tree;
     private final JsonDocuments documents;
     private final Schema validator;
+    private final StoredTypes types = new StoredTypes();
 
     private JsonSchema(String text, SequencedMap<String, String> references) {
         tree = PlainJson.read(text);
@@ -189,19 +188,21 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter) {
-        return payload -> read(payload, wanted, meter);
-    }
-
-    private static Object read(ByteBuffer payload, FieldSelection wanted, MemoryMeter meter) {
-        byte[] json = new byte[payload.remaining()];
-        payload.get(json);
-        meter.need(PlainJson.treeBytes(json) + (long) json.length * DecodingLimits.CHAR_BYTES);
-        return PlainJson.readRecord(new String(json, StandardCharsets.UTF_8), wanted);
+    public void read(ByteBuffer payload, ValueSink sink, MemoryMeter meter) {
+        JsonReading.read(payload, true, sink, meter);
     }
 
     @Override
-    public byte[] encode(Object value, String message) {
+    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        byte[] json = new byte[payload.remaining()];
+        payload.get(json);
+        meter.need(PlainJson.treeBytes(json) + (long) json.length * DecodingLimits.CHAR_BYTES);
+        return PlainJson.readRecord(new String(json, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public byte[] encode(Object given, String message) {
+        Object value = types.of(this, message).stored(given);
         if (!PlainJson.hasNotFinite(value)) return checked(PlainJson.write(value));
         checked(PlainJson.write(finite(value)));
         return PlainJson.writeRecord(value).getBytes(StandardCharsets.UTF_8);

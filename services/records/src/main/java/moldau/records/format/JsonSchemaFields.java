@@ -61,11 +61,15 @@ final class JsonSchemaFields {
     private static Kind kind(DataType type, boolean mayBeObject) {
         var kinds = EnumSet.noneOf(Kind.class);
         if (mayBeObject) kinds.add(Kind.STRUCTURE);
-        if (type != Simple.ANY) type.branches().forEach(each -> kinds.add(kind(each.spelled())));
+        if (type != Simple.ANY) type.branches().forEach(each -> kinds.add(kind(each)));
         return kinds.size() == 1 ? kinds.iterator().next() : Kind.ANY;
     }
 
     private static Kind kind(DataType type) {
+        if (type instanceof DataType.Logical logical) {
+            return logical.spelled() == Simple.TEXT || logical.spelled() == Simple.DOUBLE ? kind(logical.spelled())
+                    : Kind.ANY;
+        }
         if (type.isNumber()) return Kind.NUMBER;
         if (type == Simple.BOOLEAN) return Kind.BOOLEAN;
         return type instanceof Simple || type instanceof DataType.Time ? Kind.TEXT : Kind.STRUCTURE;

@@ -18,14 +18,17 @@ import java.util.Map;
 import java.util.Set;
 import moldau.records.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.Conversions;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
-/// The ways in which Avro, Google, Connect, Debezium and Confluent spell a time or a number as something else. Records
-/// are shown in that spelling, and compared by what it means.
+/// The ways in which Avro, Google, Connect, Debezium and Confluent spell a time or a number as something else. Each is
+/// read as what it means, and written back from that.
 public enum LogicalType {
     EPOCH_DAYS(Kind.DATE, 86_400_000_000_000L),
     EPOCH_MILLIS(Kind.TIMESTAMP, 1_000_000),
+    /// Debezium counts the timestamps of a database that have no zone as if they were in UTC, also in finer units.
+    LOCAL_MILLIS(Kind.TIMESTAMP, 1_000_000),
     EPOCH_MICROS(Kind.TIMESTAMP, 1_000),
     EPOCH_NANOS(Kind.TIMESTAMP, 1),
     MILLIS_OF_DAY(Kind.TIME_OF_DAY, 1_000_000),
@@ -37,6 +40,8 @@ public enum LogicalType {
     DATE_TEXT(Kind.DATE, 0),
     /// ISO 8601 with an offset, or PostgreSQL's `infinity`.
     TIMESTAMP_TEXT(Kind.TIMESTAMP, 0),
+    /// The same for a timestamp without a zone, which is written as if it were in UTC.
+    LOCAL_TEXT(Kind.TIMESTAMP, 0),
     /// Such as `09:30:00Z`.
     TIME_TEXT(Kind.TIME_OF_DAY, 0),
     /// Such as `1.5s`.
@@ -63,6 +68,10 @@ public enum LogicalType {
     /// The date `infinity` overflows in Debezium, in one way in a change and in others in a snapshot.
     public static final List<Long> INFINITE_DAYS = List.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
+    /// Only the date `-infinity` overflows to fewer days.
+    private static final long DAYS_MIN = -100_000_000;
+    /// JSON's parsers refuse much longer numbers.
+    private static final int JSON_DIGITS_MAX = 900;
     /// PostgreSQL's limit. Arithmetic with a far larger scale would take minutes.
     private static final int SCALE_MAX = 16_383;
     private static final int DECIMAL_BYTES_MAX = 8_192;
@@ -80,7 +89,8 @@ public enum LogicalType {
     static LogicalType named(String name) {
         return switch (name) {
             case "org.apache.kafka.connect.data.Date", "io.debezium.time.Date" -> EPOCH_DAYS;
-            case "org.apache.kafka.connect.data.Timestamp", "io.debezium.time.Timestamp" -> EPOCH_MILLIS;
+            case "org.apache.kafka.connect.data.Timestamp" -> EPOCH_MILLIS;
+            case "io.debezium.time.Timestamp" -> LOCAL_MILLIS;
             case "io.debezium.time.MicroTimestamp" -> EPOCH_MICROS;
             case "io.debezium.time.NanoTimestamp" -> EPOCH_NANOS;
             case "org.apache.kafka.connect.data.Time", "io.debezium.time.Time" -> MILLIS_OF_DAY;
@@ -89,7 +99,8 @@ public enum LogicalType {
             case "io.debezium.time.MicroDuration" -> DURATION_MICROS;
             case "io.debezium.time.NanoDuration" -> DURATION_NANOS;
             case "io.debezium.time.IsoDate" -> DATE_TEXT;
-            case "io.debezium.time.ZonedTimestamp", "io.debezium.time.IsoTimestamp" -> TIMESTAMP_TEXT;
+            case "io.debezium.time.ZonedTimestamp" -> TIMESTAMP_TEXT;
+            case "io.debezium.time.IsoTimestamp" -> LOCAL_TEXT;
             case "io.debezium.time.ZonedTime", "io.debezium.time.IsoTime" -> TIME_TEXT;
             case "google.protobuf.Duration" -> DURATION_TEXT;
             case "google.type.Date" -> DATE_PARTS;
@@ -114,7 +125,7 @@ public enum LogicalType {
     DataType on(DataType type, Integer scale) {
         Set<String> fields = type instanceof DataType.Fields record ? record.types().keySet() : Set.of();
         boolean fits = switch (this) {
-            case DATE_TEXT, TIMESTAMP_TEXT, TIME_TEXT, DURATION_TEXT -> type == DataType.Simple.TEXT;
+            case DATE_TEXT, TIMESTAMP_TEXT, LOCAL_TEXT, TIME_TEXT, DURATION_TEXT -> type == DataType.Simple.TEXT;
             case DATE_PARTS -> fields.equals(Set.of("year", "month", "day"));
             case TIME_PARTS -> fields.equals(Set.of("hours", "minutes", "seconds", "nanos"));
             case DECIMAL_BYTES -> scale != null && (type == DataType.Simple.BYTES || type == DataType.Simple.DOUBLE);
@@ -132,9 +143,11 @@ public enum LogicalType {
     public Object meaningOf(Object value, Integer scale) {
         try {
             if (value instanceof Map<?, ?> parts) return ofParts(parts);
+            if (value instanceof byte[] bytes) return ofBytes(bytes, scale);
             if (value instanceof String text && !isCount()) return ofText(text, scale);
-            if (!isCount()) return kind == Kind.DECIMAL && value instanceof BigDecimal ? value : null;
-            long count = Long.parseLong(String.valueOf(value));
+            if (kind == Kind.DECIMAL) return value instanceof Number ? new BigDecimal(value.toString()) : null;
+            if (!isCount()) return null;
+            long count = value instanceof Long whole ? whole : Long.parseLong(String.valueOf(value));
             if (kind == Kind.DATE && INFINITE_DAYS.contains(count)) return Instant.ofEpochMilli(INFINITE_COUNT);
             if (kind == Kind.TIMESTAMP && Math.abs(count) >= INFINITE_COUNT) return Instant.ofEpochMilli(count);
             Duration time = Duration.ofNanos(unitNanos).multipliedBy(count);
@@ -148,20 +161,21 @@ public enum LogicalType {
     private Object ofText(String text, Integer scale) throws IOException {
         return switch (this) {
             case DATE_TEXT -> startOf(LocalDate.parse(text, DateTimeFormatter.ISO_DATE));
-            case TIMESTAMP_TEXT -> text.equals("infinity") ? Instant.MAX
+            case TIMESTAMP_TEXT, LOCAL_TEXT -> text.equals("infinity") ? Instant.MAX
                     : text.equals("-infinity") ? Instant.MIN : OffsetDateTime.parse(text).toInstant();
             case TIME_TEXT -> Duration.ofNanos(
                     OffsetTime.parse(text).withOffsetSameInstant(ZoneOffset.UTC).toLocalTime().toNanoOfDay());
             case DURATION_TEXT -> Duration.parse("PT" + text);
-            case DECIMAL_BYTES -> decimal(Base64.getDecoder().decode(text), scale);
-            case DECIMAL_WITH_SCALE -> {
-                BinaryDecoder in = DecoderFactory.get().binaryDecoder(Base64.getDecoder().decode(text), null);
-                var unscaled = new byte[Math.clamp(in.readLong(), 0, text.length())];
-                in.readFixed(unscaled);
-                yield decimal(unscaled, in.readInt());
-            }
-            default -> null;
+            default -> ofBytes(Base64.getDecoder().decode(text), scale);
         };
+    }
+
+    private BigDecimal ofBytes(byte[] bytes, Integer scale) throws IOException {
+        if (this != DECIMAL_WITH_SCALE) return this == DECIMAL_BYTES ? decimal(bytes, scale) : null;
+        BinaryDecoder in = DecoderFactory.get().binaryDecoder(bytes, null);
+        var unscaled = new byte[Math.clamp(in.readLong(), 0, bytes.length)];
+        in.readFixed(unscaled);
+        return decimal(unscaled, in.readInt());
     }
 
     private Object ofParts(Map<?, ?> parts) {
@@ -171,8 +185,7 @@ public enum LogicalType {
                     : startOf(LocalDate.of(part(parts, "year"), part(parts, "month"), part(parts, "day")));
             case TIME_PARTS -> Duration.ofHours(part(parts, "hours")).plusMinutes(part(parts, "minutes"))
                     .plusSeconds(part(parts, "seconds")).plusNanos(part(parts, "nanos"));
-            case DECIMAL_PARTS -> parts.get("value") instanceof String text
-                    ? decimal(Base64.getDecoder().decode(text), part(parts, "scale")) : null;
+            case DECIMAL_PARTS -> DECIMAL_BYTES.meaningOf(parts.get("value"), part(parts, "scale"));
             case DECIMAL_DIGITS -> parts.get("value") instanceof String text && text.length() <= DECIMAL_BYTES_MAX
                     ? PlainJson.number(text.isEmpty() ? "0" : text) : null;
             default -> null;
@@ -210,20 +223,55 @@ public enum LogicalType {
         return PlainJson.object("year", day.getYear(), "month", day.getMonthValue(), "day", day.getDayOfMonth());
     }
 
-    /// Converts a count to the unit of a later version. Debezium changes the unit with a column's precision, and the
-    /// registry takes that for compatible.
-    ///
-    /// @param from may be null, as may `to`
-    static Object recounted(Object value, LogicalType from, LogicalType to) {
-        if (from == to || from == null || to == null || !from.isCount() || !to.isCount()) return value;
-        BigDecimal count = (BigDecimal) switch (from.meaningOf(value, null)) {
-            case Instant time when to.kind == Kind.DATE || to.kind == Kind.TIMESTAMP ->
-                    to.spell(Duration.ofSeconds(time.getEpochSecond(), time.getNano()));
-            case Duration time when to.kind == from.kind -> to.spell(time);
+    /// The type of the meanings, unless they are decimals.
+    ValueType.Time timeType() {
+        int digits = unitNanos == 1_000_000 ? 3 : unitNanos == 1_000 ? 6 : 9;
+        return switch (kind) {
+            case DATE -> ValueType.Time.DATE;
+            case TIMESTAMP -> new ValueType.Time(this == EPOCH_MILLIS || this == TIMESTAMP_TEXT
+                    ? TimeValue.Kind.INSTANT : TimeValue.Kind.LOCAL_DATE_TIME, digits);
+            default -> new ValueType.Time(TimeValue.Kind.valueOf(kind.name()), digits);
+        };
+    }
+
+    /// As [#meaningOf], with a [TimeValue] for each kind of time.
+    Object meant(Object stored, Integer scale) {
+        return switch (meaningOf(stored, scale)) {
+            case Duration since -> TimeValue.of(timeType().kind(), since);
+            case Instant time when Math.abs(time.getEpochSecond()) >= INFINITE_COUNT / 1_000
+                    || kind == Kind.DATE && time.getEpochSecond() < DAYS_MIN * TimeValue.DAY_SECONDS ->
+                    new TimeValue(timeType().kind(), Long.signum(time.getEpochSecond()) * TimeValue.INFINITE, 0);
+            case Instant time -> TimeValue.of(timeType().kind(), time);
+            case BigDecimal number -> number;
             case null, default -> null;
         };
-        if (count == null) return value;
-        return count.unscaledValue().bitLength() < Long.SIZE ? count
-                : BigDecimal.valueOf(count.signum() * INFINITE_COUNT);
+    }
+
+    /// The inverse of [#meant], as JSON. Returns null if this type cannot hold the value, or holds a text as it is.
+    Object stored(Object meant, DataType.Logical declared) {
+        if (meant instanceof BigDecimal number && kind == Kind.DECIMAL) return stored(number, declared);
+        if (!(meant instanceof TimeValue time) || time.isInfinite()) return null;
+        if (this == DURATION_TEXT) {
+            return BigDecimal.valueOf(time.seconds()).add(BigDecimal.valueOf(time.nanos(), 9))
+                    .setScale(time.type().digits()).toPlainString() + "s";
+        }
+        return isCount() && time.nanos() % unitNanos != 0 ? null : spell(time.duration());
+    }
+
+    private Object stored(BigDecimal given, DataType.Logical declared) {
+        boolean isFixed = this == DECIMAL_BYTES;
+        if (given.precision() + Math.abs((long) given.scale()) > JSON_DIGITS_MAX || declared.spelled().isNumber()
+                || isFixed && given.signum() != 0 && given.stripTrailingZeros().scale() > declared.scale()) {
+            return null;
+        }
+        BigDecimal number = isFixed ? given.setScale(declared.scale()) : given;
+        String unscaled = Base64.getEncoder().encodeToString(this == DECIMAL_WITH_SCALE
+                ? new Conversions.BigDecimalConversion().toBytes(number, null, null).array()
+                : number.unscaledValue().toByteArray());
+        if (this == DECIMAL_DIGITS) return PlainJson.object("value", number.toString());
+        if (this != DECIMAL_PARTS) return unscaled;
+        boolean hasPrecision = declared.field("precision") != DataType.Simple.ANY;
+        return PlainJson.object("scale", BigDecimal.valueOf(number.scale()), "value", unscaled,
+                "precision", hasPrecision ? BigDecimal.valueOf(number.precision()) : null);
     }
 }

@@ -3,8 +3,6 @@ package moldau.records.format;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 
 /// A parsed schema with all its references. Thread-safe.
@@ -86,41 +84,28 @@ public interface ParsedSchema {
         return declaration(message).type();
     }
 
-    /// Gives the values of another schema the field names and defaults of this one.
-    ///
-    /// @param message of Protobuf; null for other formats
-    /// @param meter is told what the added names and defaults take
-    /// @return null if the values stay as they are
-    default Evolution evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
-        if (writer.getClass() != getClass() || writer == this) return null;
-        Declaration wanted = declaration(message);
-        return wanted.type() == DataType.Simple.ANY ? null
-                : new FieldEvolution(wanted, writer.declaration(message), meter);
-    }
-
     /// Whether the whole schema is Avro's `string`, as is common for keys. Such a value is typed and shown without
     /// quotes.
     default boolean isString() {
         return false;
     }
 
-    /// Decodes the bytes after the schema id into a value that [moldau.records.json.PlainJson] can write.
+    /// Streams the bytes after the schema id into a sink, as they are stored. A [MeaningSink] gives them their meaning.
+    /// A payload that is corrupt in a field that the sink does not want is refused all the same.
+    ///
+    /// @param meter is charged for the memory that a tree of the value and its JSON text would take
+    void read(ByteBuffer payload, ValueSink sink, MemoryMeter meter);
+
+    /// Decodes the same bytes into the format's own JSON, for the protocols that fix a spelling: Connect's, Confluent's
+    /// REST API, and the keys of tables.
     default Object decode(ByteBuffer payload) {
         return decode(payload, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
     }
 
     /// @param meter is charged for the memory of the decoded value and of its JSON text
-    default Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
-        return decoder(FieldSelection.ALL, spelling, meter).apply(payload);
-    }
+    Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter);
 
-    /// Prepares to [#decode] many payloads on one thread. A payload that is corrupt in a field that is not wanted is
-    /// refused all the same.
-    ///
-    /// @param wanted all fields, unless the spelling is plain
-    Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter);
-
-    /// Encodes a JSON value, as the inverse of [#decode].
+    /// Encodes a JSON value, as the inverse of [#decode]. Times and decimals may also be given in what they mean.
     ///
     /// @param message the Protobuf message's name; null for the first
     byte[] encode(Object value, String message);

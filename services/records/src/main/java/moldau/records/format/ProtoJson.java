@@ -39,15 +39,14 @@ final class ProtoJson {
         return bytes;
     }
 
-    static Object read(Message message, ProtoPlan plan, JsonFormat.TypeRegistry types, JsonSpelling spelling,
-            MemoryMeter meter) throws IOException {
-        checkTypes(message);
+    /// Returns what turns the messages of one record into JSON.
+    static ProtoParts.Printing printing(JsonFormat.TypeRegistry types, JsonSpelling spelling, MemoryMeter meter) {
         var text = new BoundedJson(meter);
         // Print default values too, or a search for `value.count = 0` would find nothing.
         JsonFormat.Printer printer = JsonFormat.printer().usingTypeRegistry(types).alwaysPrintFieldsWithNoPresence()
                 .omittingInsignificantWhitespace();
         JsonFormat.Printer spelled = spelling == JsonSpelling.PLAIN ? printer.preservingProtoFieldNames() : printer;
-        return plan.read(message, part -> print(part, spelled, spelling, text));
+        return message -> print(message, spelled, spelling, text);
     }
 
     private static Object print(Message message, JsonFormat.Printer spelled, JsonSpelling spelling, BoundedJson text)
@@ -63,7 +62,7 @@ final class ProtoJson {
 
     /// Rejects fields with the wrong wire type. The library treats them as unknown fields, and would show their
     /// defaults.
-    private static void checkTypes(Message message) {
+    static void checkTypes(Message message) {
         for (int number : message.getUnknownFields().asMap().keySet()) {
             FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(number);
             // In proto2, an unknown enum value also becomes an unknown field. That is valid, and it is shown as

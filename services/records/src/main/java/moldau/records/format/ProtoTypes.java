@@ -35,12 +35,20 @@ final class ProtoTypes {
     }
 
     private DataType wellKnown(Descriptor message) {
+        if (isWrapper(message)) return single(message.findFieldByNumber(1));
         return switch (message.getName()) {
             case "Timestamp" -> new DataType.Time(DataType.Time.Kind.INSTANT, 9);
             case "Duration", "FieldMask" -> Simple.TEXT;
-            case "BoolValue", "Int32Value", "UInt32Value", "Int64Value", "UInt64Value", "FloatValue", "DoubleValue",
-                 "StringValue", "BytesValue" -> single(message.findFieldByNumber(1));
             default -> Simple.ANY;
+        };
+    }
+
+    /// Whether one of Google's own messages only makes a scalar optional.
+    static boolean isWrapper(Descriptor wellKnown) {
+        return switch (wellKnown.getName()) {
+            case "BoolValue", "Int32Value", "UInt32Value", "Int64Value", "UInt64Value", "FloatValue", "DoubleValue",
+                 "StringValue", "BytesValue" -> true;
+            default -> false;
         };
     }
 
@@ -73,8 +81,7 @@ final class ProtoTypes {
     private static Object zero(FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case BOOLEAN -> false;
-            case INT -> BigDecimal.ZERO;
-            case LONG -> "0";
+            case INT, LONG -> BigDecimal.ZERO;
             case FLOAT, DOUBLE -> BigDecimal.valueOf(0.0);
             case STRING, BYTE_STRING -> "";
             case ENUM -> field.getDefaultValue().toString();

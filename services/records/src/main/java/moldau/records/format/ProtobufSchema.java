@@ -20,9 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.function.Function;
 import moldau.records.format.ProtoNormalForm.EnumOrder;
-import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 
 /// A `.proto` file. What it refers to are its imports.
@@ -39,6 +37,7 @@ final class ProtobufSchema implements ParsedSchema {
     private final FileDescriptor file;
     private final Map<String, Descriptor> messages = new LinkedHashMap<>();
     private final JsonFormat.TypeRegistry types;
+    private final StoredTypes storedTypes = new StoredTypes();
 
     private ProtobufSchema(String text, SequencedMap<String, String> references) {
         var imports = new ProtoImports(references);
@@ -154,7 +153,8 @@ final class ProtobufSchema implements ParsedSchema {
     private static FieldType.Kind kind(String message) {
         return switch (message) {
             case "google.protobuf.Int64Value", "google.protobuf.UInt64Value" -> FieldType.Kind.NUMBER;
-            default -> message.startsWith("google.protobuf.") ? FieldType.Kind.ANY : FieldType.Kind.STRUCTURE;
+            default -> message.startsWith("google.protobuf.") || LogicalType.named(message) != null
+                    ? FieldType.Kind.ANY : FieldType.Kind.STRUCTURE;
         };
     }
 
@@ -168,20 +168,30 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter) {
-        var plan = new ProtoPlan(wanted);
-        return payload -> read(payload, plan, spelling, meter);
-    }
-
-    private Object read(ByteBuffer payload, ProtoPlan plan, JsonSpelling spelling, MemoryMeter meter) {
-        meter.need(ProtoJson.messageBytes(payload));
+    public void read(ByteBuffer payload, ValueSink sink, MemoryMeter meter) {
         try {
-            Descriptor type = type(payload);
-            DynamicMessage message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
-            return ProtoJson.read(message, plan, types, spelling, meter);
+            new ProtoReading(sink, meter, ProtoJson.printing(types, JsonSpelling.PLAIN, meter))
+                    .message(parsed(payload, meter), 0);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        try {
+            return ProtoJson.printing(types, spelling, meter).json(parsed(payload, meter));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private Message parsed(ByteBuffer payload, MemoryMeter meter) throws IOException {
+        meter.need(ProtoJson.messageBytes(payload));
+        Descriptor type = type(payload);
+        Message message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
+        ProtoJson.checkTypes(message);
+        return message;
     }
 
     /// Returns the payload's message type, and advances the buffer past the name or indexes that identify it.
@@ -241,7 +251,7 @@ final class ProtobufSchema implements ParsedSchema {
                     + " messages are " + messages.keySet()));
         }
         try {
-            Message message = ProtoJson.write(type, value, types);
+            Message message = ProtoJson.write(type, storedTypes.of(this, type.getFullName()).stored(value), types);
             var bytes = new ByteArrayOutputStream();
             CodedOutputStream out = CodedOutputStream.newInstance(bytes);
             for (int each : indexes(type)) out.writeSInt32NoTag(each);

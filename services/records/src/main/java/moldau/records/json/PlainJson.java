@@ -44,26 +44,17 @@ public final class PlainJson {
 
     /// @throws IllegalArgumentException if it is not one value of JSON
     public static Object read(String text) {
-        return read(text, FieldSelection.ALL);
-    }
-
-    /// Like [#read(String)], but leaves out the fields that are not selected. They are still checked.
-    public static Object read(String text, FieldSelection wanted) {
-        return read(STRICT, text, wanted);
+        return read(STRICT, text);
     }
 
     /// Like [#read], but allows Java-style comments.
     public static Object readCommented(String text) {
-        return read(COMMENTED, text, FieldSelection.ALL);
+        return read(COMMENTED, text);
     }
 
     /// Like [#read], but allows `NaN`, `Infinity` and `-Infinity`, which Python writes. Each becomes a `Double`.
     public static Object readRecord(String text) {
-        return readRecord(text, FieldSelection.ALL);
-    }
-
-    public static Object readRecord(String text, FieldSelection wanted) {
-        return read(OF_RECORDS, text, wanted);
+        return read(OF_RECORDS, text);
     }
 
     /// Whether NaN or an infinity occurs anywhere in a value.
@@ -91,10 +82,10 @@ public final class PlainJson {
         return bytes;
     }
 
-    private static Object read(JsonFactory factory, String text, FieldSelection wanted) {
+    private static Object read(JsonFactory factory, String text) {
         try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
             if (parser.nextToken() == null) throw new IllegalArgumentException("malformed JSON: the text is empty");
-            Object value = value(parser, wanted);
+            Object value = value(parser);
             if (parser.nextToken() != null) throw new IllegalArgumentException(
                     "malformed JSON: the text contains more than one value");
             return value;
@@ -112,19 +103,13 @@ public final class PlainJson {
 
     /// Reads the value at whose start the parser is, and leaves the parser at its end.
     public static Object value(JsonParser parser) {
-        return value(parser, FieldSelection.ALL);
-    }
-
-    private static Object value(JsonParser parser, FieldSelection wanted) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var map = new LinkedHashMap<String, Object>();
                 while (parser.nextToken() != JsonToken.END_OBJECT) {
                     String name = parser.currentName();
                     parser.nextToken();
-                    FieldSelection part = wanted.field(name);
-                    if (part == null) skip(parser);
-                    else map.put(name, value(parser, part));
+                    map.put(name, value(parser));
                 }
                 yield map;
             }
@@ -151,7 +136,7 @@ public final class PlainJson {
     }
 
     /// Unlike the parser's own skipping, this refuses the numbers that [#number] refuses.
-    private static void skip(JsonParser parser) {
+    public static void skip(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT && !isNotFinite(parser)) number(parser.getString());
         if (!parser.currentToken().isStructStart()) return;
         while (!parser.nextToken().isStructEnd()) skip(parser);
@@ -184,9 +169,14 @@ public final class PlainJson {
         return withHalvesEscaped(text.toString());
     }
 
+    /// Returns a generator that writes as [#write(Object)] does, but for [#withHalvesEscaped].
+    public static JsonGenerator generator(StringWriter text) {
+        return STRICT.createGenerator(ObjectWriteContext.empty(), text);
+    }
+
     /// Programs that cut a string in the middle of an emoji write half of a surrogate pair. JSON can hold that as an
     /// escape, but UTF-8 has no bytes for it.
-    private static String withHalvesEscaped(String json) {
+    public static String withHalvesEscaped(String json) {
         StringBuilder escaped = null;
         int copied = 0;
         for (int at = 0; at < json.length(); at++) {
@@ -219,6 +209,7 @@ public final class PlainJson {
             }
             case SerializableString written -> json.writeRawValue(written);
             case Boolean flag -> json.writeBoolean(flag);
+            case byte[] bytes -> json.writeBinary(bytes);
             case BigDecimal number -> json.writeNumber(number);
             case BigInteger number -> json.writeNumber(number);
             case Double number -> json.writeNumber(number);

@@ -2,54 +2,63 @@ package moldau.records.value;
 
 import java.util.List;
 import java.util.Map;
-import moldau.records.format.NamedBranch;
+import moldau.records.format.JsonSpelling;
+import moldau.records.json.FieldSelection;
 import moldau.records.json.PlainJson;
 import moldau.records.subject.RegistryError;
 
 /// The result of decoding a key or a value that is not plain text.
 public sealed interface Decoded {
-    /// A decoded key or value. With a schema, its texts are written only if somebody asks for them. For one thread.
+    /// A decoded key or value. With a schema, each of its forms is read from the bytes when somebody asks for it. For
+    /// one thread.
     final class Text implements Decoded {
         private final String format;
         private final int id;
         private final boolean isStructure;
-        private Object tree;
-        private ReadingPlan plan;
-        private Text evolved;
+        private final TypedValue typed;
         private String text;
         private String searched;
+        private Object fields;
 
         public Text(String text, String format, int id, boolean isStructure) {
             this.text = text;
+            this.searched = text;
             this.format = format;
             this.id = id;
             this.isStructure = isStructure;
+            this.typed = null;
         }
 
-        Text(Object tree, String format, int id, ReadingPlan plan) {
-            this(plan.writer().isString() ? (String) tree : null, format, id,
-                    tree instanceof Map || tree instanceof List);
-            this.tree = tree;
-            this.plan = plan;
+        /// Reads one form at once, which shows whether the bytes are corrupt.
+        ///
+        /// @param wanted the fields to read; null to read the text
+        Text(TypedValue typed, String format, int id, JsonSpelling spelling, FieldSelection wanted) {
+            this.typed = typed;
+            this.format = format;
+            this.id = id;
+            if (typed.plan().writer().isString()) {
+                text = (String) typed.tree(ReadingPlan.Form.WHOLE, FieldSelection.ALL);
+                searched = text;
+                isStructure = false;
+            } else if (wanted != null) {
+                fields = RecordFields.comparable(typed.tree(wanted));
+                isStructure = fields instanceof Map || fields instanceof List;
+            } else {
+                boolean isStandard = spelling == JsonSpelling.STANDARD;
+                if (isStandard) text = PlainJson.write(typed.plan().stored(typed.payload(), spelling));
+                isStructure = text().startsWith("{") || text.startsWith("[");
+            }
         }
 
-        /// Adds the same value by the reader's schema, unless it is no different.
-        void evolve() {
-            Object later = plan.evolved(tree);
-            if (later != tree) evolved = new Text(later, format, id, plan);
-        }
-
-        /// JSON, or the string that a schema of one string stands for.
+        /// JSON that encodes to the same bytes again, or the string that a schema of one string stands for.
         public String text() {
-            if (text == null) text = PlainJson.write(tree);
+            if (text == null) text = typed.json(ReadingPlan.Form.WHOLE, true);
             return text;
         }
 
         /// What conditions look at: the text without the names of the branches of Avro's unions.
         public String searched() {
-            if (searched == null) {
-                searched = NamedBranch.occursIn(tree) ? PlainJson.write(NamedBranch.unnamed(tree)) : text();
-            }
+            if (searched == null) searched = typed.json(ReadingPlan.Form.WHOLE, false);
             return searched;
         }
 
@@ -68,24 +77,29 @@ public sealed interface Decoded {
             return isStructure;
         }
 
-        /// The value from which the text is written; null without a schema.
+        /// The value as [moldau.records.format.ParsedSchema#decode] gives it; null without a schema.
         public Object tree() {
-            return tree;
+            return typed == null ? null : plan().stored(typed.payload(), JsonSpelling.PLAIN);
         }
 
         /// Null without a schema.
         public ReadingPlan plan() {
-            return plan;
+            return typed == null ? null : typed.plan();
         }
 
-        /// The same value by the reader's schema; null if that was not asked for, or is the writer's.
-        public Text evolved() {
-            return evolved;
+        /// Null without a schema.
+        public TypedValue typed() {
+            return typed;
         }
 
-        /// The value in which fields are looked up.
+        /// The fields that were wanted, as [RecordFields] has them. The value must have a schema.
+        Object fields() {
+            if (fields == null) fields = RecordFields.comparable(typed.tree(FieldSelection.ALL));
+            return fields;
+        }
+
         public Text forFields() {
-            return evolved == null ? this : evolved;
+            return this;
         }
     }
 

@@ -9,8 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Received;
-import moldau.records.format.DataType;
+import moldau.records.format.NamedRecord;
+import moldau.records.format.TimeValue;
 import moldau.records.format.TypeNames;
+import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
 import moldau.wire.batch.Header;
 
@@ -46,11 +48,14 @@ public final class FieldPath {
     private final Part part;
     /// The name within the part; null for the whole part.
     private final String inner;
+    /// The first step of `inner`.
+    private final String outermost;
 
     private FieldPath(String text, Part part, String inner) {
         this.text = text;
         this.part = part;
         this.inner = inner;
+        this.outermost = inner == null ? null : inner.split("\\.", 2)[0];
     }
 
     public static FieldPath of(String text) {
@@ -95,7 +100,7 @@ public final class FieldPath {
         return dot < 0 ? asOneName : asOneName.and(selection(path.substring(dot + 1), depth + 1).within(name));
     }
 
-    /// The part as [moldau.records.json.PlainJson] represents it; null if the record does not have it.
+    /// The part as [RecordFields] has it; null if the record does not have it.
     public Object in(RecordFields fields) {
         Received record = fields.stored();
         return switch (part) {
@@ -108,9 +113,12 @@ public final class FieldPath {
         };
     }
 
-    /// Returns why the key or the value in which this path names a field has no fields; otherwise null.
+    /// Returns why the key or the value in which this path names a field has no fields, or why that field is not
+    /// known; otherwise null.
     public RecordFields.Flaw flawIn(RecordFields fields) {
-        return inner == null || part == Part.HEADER ? null : fields.flaw(part == Part.KEY);
+        if (inner == null || part == Part.HEADER) return null;
+        String doubt = part == Part.VALUE ? fields.doubtAbout(outermost) : null;
+        return doubt == null ? fields.flaw(part == Part.KEY) : new RecordFields.Flaw(doubt, true);
     }
 
     /// As [#in], with an element for each value that a `*` stands for. It has one null if there is no value.
@@ -119,34 +127,36 @@ public final class FieldPath {
         return found instanceof Matches all ? all : Collections.singletonList(found);
     }
 
-    /// As [#allIn], with numbers in the place of decimals that a schema spells as bytes or objects.
-    public List<Object> allWithDecimalsIn(RecordFields fields) {
-        DataType.Logical type = logicalTypeIn(fields);
-        if (type == null || !type.isDecimal()) return allIn(fields);
-        return allIn(fields).stream().map(it -> type.meaningOf(it) instanceof BigDecimal number ? number : it).toList();
+    /// Whether the record's schema declares the outermost field that this path names.
+    public boolean isDeclaredIn(RecordFields fields) {
+        return inner != null && part != Part.HEADER && fields.type(part == Part.KEY).branches().stream()
+                .anyMatch(each -> each.field(outermost) != ValueType.Simple.UNKNOWN);
     }
 
-    /// The logical type that the record's schema gives this part; null if it has none.
-    public DataType.Logical logicalTypeIn(RecordFields fields) {
-        return typeIn(fields).logical();
+    /// Whether the record has this part, even if only as a null, or its schema declares it.
+    public boolean isKnownIn(RecordFields fields) {
+        if (in(fields) != null || inner == null) return true;
+        if (part == Part.HEADER) return false;
+        boolean isKey = part == Part.KEY;
+        return has(isKey ? fields.key() : fields.value(), inner) || declares(fields.type(isKey), inner);
     }
 
-    /// The type that the record's schema gives this part.
-    public DataType typeIn(RecordFields fields) {
-        Decoded.Text decoded = part == Part.KEY || part == Part.VALUE ? fields.withSchema(part == Part.KEY) : null;
-        if (decoded == null) return DataType.Simple.ANY;
-        DataType type = decoded.plan().type();
-        return inner == null ? type : typeWithin(type, inner);
+    private static boolean has(Object structure, String path) {
+        if (structure instanceof Map<?, ?> map && map.containsKey(path)) return true;
+        int dot = path.lastIndexOf('.');
+        Object parent = dot < 0 ? null : within(structure, path.substring(0, dot));
+        return (parent instanceof Matches all ? all : Collections.singletonList(parent)).stream()
+                .anyMatch(each -> each instanceof Map<?, ?> map && map.containsKey(path.substring(dot + 1)));
     }
 
-    private static DataType typeWithin(DataType type, String path) {
-        boolean hasElements = type.element() != DataType.Simple.ANY;
-        if (!hasElements && type.field(path) != DataType.Simple.ANY) return type.field(path);
-        int dot = path.indexOf('.');
-        DataType child = hasElements ? type.element() : type.field(dot < 0 ? path : path.substring(0, dot));
-        // The key of a map may contain dots.
-        boolean isLast = dot < 0 || child.logical() != null && child.latest().spelled() instanceof DataType.Simple;
-        return isLast ? child : typeWithin(child, path.substring(dot + 1));
+    private static boolean declares(ValueType type, String path) {
+        String[] steps = path.split("\\.", 2);
+        return type.branches().stream().map(each -> switch (each) {
+            case ValueType.Struct struct -> struct.fields().get(steps[0]);
+            case ValueType.MapOf map -> map.element();
+            case ValueType.ListOf list when steps[0].matches("\\*|\\d+") -> list.element();
+            default -> null;
+        }).anyMatch(child -> child != null && (steps.length == 1 || declares(child, steps[1])));
     }
 
     /// Whether both paths have a `*` that stands for the same elements.
@@ -162,6 +172,7 @@ public final class FieldPath {
     public static Object within(Object structure, String path) {
         // A name may contain dots itself.
         if (structure instanceof Map<?, ?> map && map.containsKey(path)) return map.get(path);
+        if (structure instanceof NamedRecord record && path.equals(TypeNames.FIELD)) return record.name();
         int dot = path.indexOf('.');
         String name = dot < 0 ? path : path.substring(0, dot);
         if (name.equals(EACH)) return withinEach(structure, dot < 0 ? null : path.substring(dot + 1));
@@ -177,11 +188,8 @@ public final class FieldPath {
     /// A renamed field is also found by the name that it was written with, because a whole value shows that name.
     private Object inValue(RecordFields fields) {
         Object field = within(fields.value(), inner);
-        if (field == null) field = within(fields.writtenValue(), inner);
-        Decoded.Text decoded = fields.withSchema(false);
-        boolean asksType = inner.equals(TypeNames.FIELD) || inner.endsWith("." + TypeNames.FIELD);
-        return asksType && field == null && decoded != null
-                ? within(decoded.plan().withTypeNames(decoded.tree()), inner) : field;
+        boolean isNamedSo = field != null || fields.object().containsKey(outermost) && outermost.equals(inner);
+        return isNamedSo ? field : within(fields.writtenValue(), inner);
     }
 
     /// As [#in], but a whole key, value or header is written so that no byte of it is lost.
@@ -191,7 +199,13 @@ public final class FieldPath {
                     .map(each -> each.value() == null ? "" : ExportedBytes.of(ExportedBytes.copy(each.value())))
                     .orElse(null);
         }
-        if (inner != null || part != Part.KEY && part != Part.VALUE) return in(fields);
+        if (inner != null && part == Part.VALUE && fields.doubtAbout(outermost) instanceof String doubt) {
+            throw new IllegalArgumentException(doubt);
+        }
+        if (inner != null || part != Part.KEY && part != Part.VALUE) {
+            Object found = in(fields);
+            return found instanceof TimeValue time ? time.toString() : found;
+        }
         return ExportedBytes.of(part == Part.KEY ? fields.exactKey() : fields.exactValue());
     }
 

@@ -1,64 +1,94 @@
 package moldau.records.value;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import moldau.records.format.DataType;
-import moldau.records.format.Evolution;
+import java.util.function.BiConsumer;
+import moldau.base.Printable;
+import moldau.records.format.JsonReading;
 import moldau.records.format.JsonSpelling;
+import moldau.records.format.MeaningSink;
 import moldau.records.format.ParsedSchema;
-import moldau.records.format.TypeNames;
+import moldau.records.format.ValuePlan;
+import moldau.records.format.ValueSink;
+import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 
 /// How the values of one schema are read. A decoder makes it once for each schema and Protobuf message, so whatever
 /// depends only on the schemas belongs here. For one thread.
 public final class ReadingPlan {
-    private final ParsedSchema writer;
-    private final ParsedSchema reader;
-    private final String message;
-    /// Null if the values stay as they are.
-    private final Evolution evolution;
-    private final MemoryMeter meter;
-    private final Function<ByteBuffer, Object> whole;
-    /// The decoder for `selected`. A query or a search asks for the same fields of every record.
-    private Function<ByteBuffer, Object> partial;
-    private FieldSelection selected;
-    private DataType type;
-    private TypeNames typeNames;
+    /// A reader of fields takes a value by the latest schema and in what it means. A whole value is shown as it was
+    /// written, and so that it encodes to the same bytes again. An import encodes an export by the latest schema.
+    enum Form {
+        MEANT(true, false), MEANT_AS_WRITTEN(false, false), WHOLE(false, true), EXPORTED(true, true);
 
-    /// @param latest null to read by the writer's schema
+        private final boolean isByLatest;
+        private final boolean isReversible;
+
+        Form(boolean isByLatest, boolean isReversible) {
+            this.isByLatest = isByLatest;
+            this.isReversible = isReversible;
+        }
+    }
+
+    /// Null for JSON that names no schema of the registry.
+    private final ParsedSchema writer;
+    private final String message;
+    private final LatestSchemas.Latest latest;
+    private final BiConsumer<ByteBuffer, ValueSink> reader;
+    private final ValuePlan written;
+    private final ValuePlan evolved;
+    private final MemoryMeter meter;
+    private final MeaningSink[] sinks = new MeaningSink[Form.values().length];
+    private ValueType type;
+    private List<ValueType> rivalTypes;
+
     /// @param message of Protobuf; null for other formats
-    ReadingPlan(ParsedSchema writer, ParsedSchema latest, String message, JsonSpelling spelling, MemoryMeter meter) {
-        this.meter = meter;
-        this.whole = writer.decoder(FieldSelection.ALL, spelling, meter);
+    ReadingPlan(ParsedSchema writer, LatestSchemas.Latest latest, String message, MemoryMeter meter) {
         this.writer = writer;
         this.message = message;
-        this.evolution = latest == null ? null : unlessTooDeep(() -> latest.evolutionFrom(writer, message, meter));
-        this.reader = evolution == null ? null : latest;
+        this.latest = latest;
+        this.meter = meter;
+        reader = (payload, sink) -> writer.read(payload, sink, meter);
+        written = planBy(null);
+        evolved = latest.schema() == null || latest.schema() == writer ? written : planBy(latest.schema());
     }
 
-    /// A schema may chain thousands of types, although its values are shallow. Those are then read as written.
-    private static <T> T unlessTooDeep(Supplier<T> work) {
+    /// A plan for JSON that names no schema of the registry.
+    ///
+    /// @param declared null if nothing describes it
+    public ReadingPlan(ValuePlan declared, MemoryMeter meter) {
+        this.writer = null;
+        this.message = null;
+        this.latest = LatestSchemas.Latest.NONE;
+        this.meter = meter;
+        reader = (payload, sink) -> JsonReading.read(payload, declared != null, sink, meter);
+        written = declared == null ? ValuePlan.open() : declared;
+        evolved = written;
+    }
+
+    /// A schema may chain thousands of types, although its values are shallow. Those are then read as they are stored.
+    private ValuePlan planBy(ParsedSchema later) {
         try {
-            return work.get();
+            return ValuePlan.of(writer, later, message);
         } catch (StackOverflowError _) {
-            return null;
+            return ValuePlan.open();
         }
     }
 
-    /// Decodes a value as it was written, with all that [#evolved] needs to give the wanted fields.
-    Object decode(ByteBuffer payload, FieldSelection wanted) {
-        if (wanted.isAll()) return whole.apply(payload);
-        if (wanted != selected) {
-            FieldSelection written = evolution == null ? wanted : evolution.withSources(wanted);
-            partial = writer.decoder(written, JsonSpelling.PLAIN, meter);
-            selected = wanted;
+    void read(ByteBuffer payload, Form form, FieldSelection wanted, ValueSink sink) {
+        if (sinks[form.ordinal()] == null) {
+            sinks[form.ordinal()] = new MeaningSink(form.isByLatest ? evolved : written, form.isReversible, meter);
         }
-        return partial.apply(payload);
+        reader.accept(payload.duplicate(), sinks[form.ordinal()].into(wanted, sink));
     }
 
+    Object stored(ByteBuffer payload, JsonSpelling spelling) {
+        return writer.decode(payload.duplicate(), spelling, meter);
+    }
+
+    /// Returns null for JSON that names no schema of the registry.
     public ParsedSchema writer() {
         return writer;
     }
@@ -67,28 +97,28 @@ public final class ReadingPlan {
         return message;
     }
 
-    /// The later schema by which the values are read; null if there is none.
-    ParsedSchema reader() {
-        return reader;
+    boolean evolves() {
+        return evolved != written;
     }
 
-    /// Returns the value by the reader's schema, which is the same object if nothing changes.
-    Object evolved(Object value) {
-        return evolution == null ? value : evolution.apply(value);
-    }
-
-    /// The type of the evolved values.
-    DataType type() {
-        if (type == null) {
-            type = Objects.requireNonNullElse(unlessTooDeep(() -> reader == null ? writer.type(message)
-                    : DataType.Evolved.of(reader.type(message), writer.type(message))), DataType.Simple.ANY);
-        }
+    ValueType type() {
+        if (type == null) type = evolved.type();
         return type;
     }
 
-    /// See [TypeNames].
-    Object withTypeNames(Object value) {
-        if (typeNames == null) typeNames = unlessTooDeep(() -> new TypeNames(type(), true));
-        return typeNames == null ? value : typeNames.addedTo(value, true);
+    /// Returns why nobody knows what an outermost field of these values is by the latest schema; otherwise null.
+    public String doubtAbout(String field) {
+        if (latest.doubt() == null) return null;
+        if (rivalTypes == null) rivalTypes = latest.rivals().stream().map(each -> planBy(each).type()).toList();
+        ValueType own = fieldOf(type(), field);
+        boolean isKnown = rivalTypes.isEmpty() ? own != null
+                : rivalTypes.stream().allMatch(each -> Objects.equals(own, fieldOf(each, field)));
+        return isKnown ? null : "“" + Printable.escape(field) + "” depends on the latest schema, which "
+                + Printable.escape(latest.doubt());
+    }
+
+    private static ValueType fieldOf(ValueType whole, String name) {
+        return TypeInference.common(ValueType.Simple.UNKNOWN, whole) instanceof ValueType.Struct struct
+                ? struct.fields().get(name) : ValueType.Simple.UNKNOWN;
     }
 }

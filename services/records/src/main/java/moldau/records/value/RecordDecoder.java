@@ -17,7 +17,6 @@ import moldau.records.format.JsonSpelling;
 import moldau.records.format.ParsedSchema;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
-import moldau.records.json.PlainJson;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaDefinition;
 import moldau.records.subject.SchemaLookup;
@@ -73,16 +72,19 @@ public final class RecordDecoder {
         }
     }
 
+    /// Bytes whose schema has been found.
+    private record Opened(TypedValue value, String format, Named schema) {}
+
     private final SchemaLookup registry;
     private final JsonSpelling spelling;
     private final MemoryMeter meter;
+    private final JsonPlans json;
     private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<Planned, Reference<ReadingPlan>> plans = new HashMap<>();
     /// The last failure of an unavailable registry, or null. It applies to all ids for a while, so that each does not
     /// wait for its own timeout.
     private Found silence;
     private ParsedSchema lastSchema;
-    private ParsedSchema lastReaderSchema;
     private String lastMessage;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
@@ -95,6 +97,7 @@ public final class RecordDecoder {
     public RecordDecoder(SchemaLookup registry, JsonSpelling spelling, MemoryMeter meter) {
         this.spelling = spelling;
         this.meter = meter;
+        this.json = new JsonPlans(meter);
         this.registry = registry;
     }
 
@@ -116,20 +119,43 @@ public final class RecordDecoder {
 
     /// @return null if there is nothing to decode
     public Decoded key(Received record) {
-        return decode(record, record.key(), SchemaMark.KEY, keyAs, null, FieldSelection.ALL);
+        return decode(record, record.key(), SchemaMark.KEY, keyAs, null, null);
     }
 
     /// @return null if there is nothing to decode
     public Decoded value(Received record) {
-        return decode(record, record.value(), SchemaMark.VALUE, valueAs, null, FieldSelection.ALL);
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs, null, null);
     }
 
-    /// As [#value], for a reader of its fields: an older value comes also as [Decoded.Text#evolved].
+    /// As [#value], for [RecordFields].
     ///
     /// @param wanted the fields that are decoded of a value with a schema; the same object for all records, or all
     public Decoded valueBy(LatestSchemas latest, Received record, FieldSelection wanted) {
         assert spelling == JsonSpelling.PLAIN : spelling;
         return decode(record, record.value(), SchemaMark.VALUE, valueAs, latest, wanted);
+    }
+
+    /// Prepares a value for a reader of its fields. Bytes that name no schema are taken for JSON, unless they are CBOR
+    /// or MessagePack.
+    ///
+    /// @param latest null to read the value as it was written
+    /// @throws IllegalArgumentException if it is known already that it cannot be decoded
+    /// @throws RegistryError if the registry does not give its schema
+    public TypedValue typed(LatestSchemas latest, Received record) {
+        return switch (open(record, record.value(), SchemaMark.VALUE, valueAs, latest)) {
+            case Opened opened -> opened.value;
+            case Decoded.Text text -> typed(ByteBuffer.wrap(text.text().getBytes(StandardCharsets.UTF_8)));
+            case Decoded.Undecodable(String why) -> throw new IllegalArgumentException(why);
+            case Decoded.Unanswered(RegistryError why) -> throw why;
+            case null, default -> typed(ByteBuffer.wrap(record.value()));
+        };
+    }
+
+    /// Prepares JSON that names no schema. If it carries one of Kafka Connect, its payload is the value.
+    ///
+    /// @param bytes backed by an array
+    public TypedValue typed(ByteBuffer bytes) {
+        return valueAs == ReadAs.JSON ? json.plain(bytes) : json.typed(bytes);
     }
 
     /// The schema of the key or value that was decoded last; null if there is none.
@@ -139,7 +165,7 @@ public final class RecordDecoder {
 
     /// Returns the reader schema to which the last value was converted, or null if it was not converted.
     public ParsedSchema lastReaderSchema() {
-        return lastReaderSchema;
+        return null;
     }
 
     /// The Protobuf message of the value that was decoded last; null for another format.
@@ -167,11 +193,27 @@ public final class RecordDecoder {
         return decoded instanceof Decoded.Text it ? text.apply(it).getBytes(StandardCharsets.UTF_8) : otherwise;
     }
 
-    /// @param latest null to read only by the writer's schema
+    /// @param wanted null if the text is wanted, and not the fields
     private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest,
             FieldSelection wanted) {
+        Object found = open(record, bytes, part, choice, latest);
+        if (!(found instanceof Opened(TypedValue value, String format, Named schema))) return (Decoded) found;
+        try {
+            return new Decoded.Text(value, format, schema.id, spelling, wanted);
+        } catch (IllegalArgumentException e) {
+            return mismatch(schema, e);
+        }
+    }
+
+    private static Decoded mismatch(Named schema, IllegalArgumentException e) {
+        return new Decoded.Undecodable("the data does not match schema " + schema + ": " + e.getMessage());
+    }
+
+    /// Returns an [Opened], or the [Decoded] of bytes that have no schema.
+    ///
+    /// @param latest null to read only by the writer's schema
+    private Object open(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest) {
         lastSchema = null;
-        lastReaderSchema = null;
         lastMessage = null;
         if (bytes == null) return null;
         if (!choice.followsSchemas()) return choice.read(bytes, meter);
@@ -193,18 +235,9 @@ public final class RecordDecoder {
         try {
             lastMessage = lastSchema.messageOf(payload);
             ReadingPlan plan = plan(named, latest);
-            if (plan == null) return silence.failure;
-            var written = new Decoded.Text(plan.decode(payload, wanted), found.type, id, plan);
-            if (plan.reader() == null || !written.isStructure()) return written;
-            lastReaderSchema = plan.reader();
-            // The evolved value is a second tree and a second text.
-            if (meter != MemoryMeter.UNLIMITED) {
-                meter.need(2 * PlainJson.treeBytes(written.text().getBytes(StandardCharsets.UTF_8)));
-            }
-            written.evolve();
-            return written;
+            return plan == null ? silence.failure : new Opened(new TypedValue(plan, payload), found.type, named);
         } catch (IllegalArgumentException e) {
-            return new Decoded.Undecodable("the data does not match schema " + named + ": " + e.getMessage());
+            return mismatch(named, e);
         }
     }
 
@@ -215,8 +248,8 @@ public final class RecordDecoder {
         ReadingPlan plan = kept == null ? null : kept.get();
         if (plan != null || latest != null && silence != null && silence.isFailing()) return plan;
         try {
-            ParsedSchema reader = latest == null ? null : latest.of(named.topic, named.id, named.guid, lastSchema);
-            plan = new ReadingPlan(lastSchema, reader, lastMessage, spelling, meter);
+            plan = new ReadingPlan(lastSchema, latest == null ? LatestSchemas.Latest.NONE
+                    : latest.of(named.topic, named.id, named.guid, lastSchema), lastMessage, meter);
             if (plans.size() == PLANS_MAX) plans.clear();
             plans.put(key, new SoftReference<>(plan));
         } catch (RegistryError e) {

@@ -1,7 +1,9 @@
 package moldau.records.value;
 
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +11,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import moldau.base.Utf8Text;
 import moldau.client.Received;
+import moldau.records.format.NamedBranch;
+import moldau.records.format.TimeValue;
+import moldau.records.format.ValueTree;
+import moldau.records.format.ValueType;
+import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 
-/// A decoded record whose key and value are parsed as JSON at most once, however many fields are read.
+/// A record whose key and value become trees at most once, however many fields are read. A field is what it means, as
+/// [PlainJson] represents it, except that a time with a schema is a [TimeValue].
 public final class RecordFields {
     private static final Object UNPARSED = new Object();
     private static final int PATH_CHARS_MAX = 200;
@@ -29,6 +37,9 @@ public final class RecordFields {
     private Object key = UNPARSED;
     private Object value = UNPARSED;
     private Object writtenValue = UNPARSED;
+    /// The value as [#value] has read it; null if it has no fields.
+    private TypedValue typedValue;
+    private Object exportedValue = UNPARSED;
     /// The decoded key and value. Each is null unless it was decoded.
     private Decoded.Text decodedKey;
     private Decoded.Text decodedValue;
@@ -55,6 +66,8 @@ public final class RecordFields {
         decodedValue = decoded;
         value = UNPARSED;
         writtenValue = UNPARSED;
+        exportedValue = UNPARSED;
+        typedValue = null;
         searchable = null;
     }
 
@@ -77,25 +90,64 @@ public final class RecordFields {
 
     /// As [#exactValue], by the reader's schema, with which an import encodes it.
     public byte[] evolvedValue() {
-        return hasEvolved() ? decodedValue.evolved().text().getBytes(StandardCharsets.UTF_8) : exactValue();
+        if (!hasEvolved() || !decodedValue.isStructure()) return exactValue();
+        return decodedValue.typed().json(ReadingPlan.Form.EXPORTED, true).getBytes(StandardCharsets.UTF_8);
     }
 
     private boolean hasEvolved() {
-        return decodedValue != null && decodedValue.evolved() != null;
+        return hasSchema() && decodedValue.plan().evolves();
     }
 
-    /// Whether the fields alone would not restore the decoded value, because it is a scalar or has named union
-    /// branches.
+    /// Whether the value was decoded with a schema of the registry.
+    public boolean hasSchema() {
+        return decodedValue != null && decodedValue.plan() != null;
+    }
+
+    /// Whether the fields alone would not restore the value. It may be a scalar, name the branch of a union, carry its
+    /// schema, or store a field in an unusual way.
     public boolean isMoreThanItsFields() {
-        if (decodedValue == null) return false;
-        Decoded.Text read = decodedValue.forFields();
-        return !read.isStructure() || !read.text().equals(read.searched());
+        if (value() == null) return decodedValue != null;
+        if (!hasSchema()) return carriesSchema();
+        if (!(exportedValue() instanceof Map<?, ?> exported) || NamedBranch.occursIn(exported)) return true;
+        return names().stream().anyMatch(name -> !isAlike(exported(name), exported.get(name)));
     }
 
-    /// The key or the value in which fields are looked up; null unless it was decoded with a schema.
-    public Decoded.Text withSchema(boolean isKey) {
-        Decoded.Text decoded = isKey ? decodedKey : decodedValue;
-        return decoded == null || decoded.plan() == null ? null : decoded.forFields();
+    private boolean carriesSchema() {
+        return !hasSchema() && type(false) != ValueType.Simple.UNKNOWN;
+    }
+
+    private static boolean isAlike(Object cell, Object stored) {
+        return cell == stored || cell instanceof BigDecimal one && stored instanceof BigDecimal other
+                && one.compareTo(other) == 0 || String.valueOf(cell).equals(String.valueOf(stored));
+    }
+
+    private Object exportedValue() {
+        if (exportedValue == UNPARSED) {
+            exportedValue = comparable(decodedValue.typed().tree(ReadingPlan.Form.EXPORTED, FieldSelection.ALL));
+        }
+        return exportedValue;
+    }
+
+    /// Returns an outermost field of the value for a cell of an export. It is what it means, except that the texts of
+    /// times, and all parts of objects and lists, are as in a whole value.
+    public Object exported(String name) {
+        Object meant = object().get(name);
+        if (!hasSchema()) return meant instanceof TimeValue time ? time.toString() : meant;
+        Object stored = exportedValue() instanceof Map<?, ?> fields ? fields.get(name) : null;
+        if (meant instanceof TimeValue time) return stored instanceof String text ? text : time.toString();
+        boolean isNested = (meant instanceof Map || meant instanceof List) && !NamedBranch.occursIn(stored);
+        return stored != null && (isNested || isAlike(meant, stored)) ? stored : meant;
+    }
+
+    /// What the schema of the key or the value declares.
+    ValueType type(boolean isKey) {
+        TypedValue typed = isKey ? decodedKey == null ? null : decodedKey.typed() : value() == null ? null : typedValue;
+        return typed == null ? ValueType.Simple.UNKNOWN : typed.type();
+    }
+
+    /// See [ReadingPlan#doubtAbout].
+    String doubtAbout(String field) {
+        return hasSchema() ? decodedValue.plan().doubtAbout(field) : null;
     }
 
     /// The record with text in the place of what was decoded, as conditions see it.
@@ -118,15 +170,13 @@ public final class RecordFields {
 
     /// The key as an object or a list; null if it is neither.
     Object key() {
-        if (key == UNPARSED) key = structure("key", decodedKey, stored.key());
+        if (key == UNPARSED) key = structure(true, decodedKey, stored.key());
         return key instanceof Flaw ? null : key;
     }
 
     /// The value as an object or a list, by the reader's schema; null if it is neither.
     Object value() {
-        if (value == UNPARSED) {
-            value = structure("value", hasEvolved() ? decodedValue.evolved() : decodedValue, stored.value());
-        }
+        if (value == UNPARSED) value = structure(false, decodedValue, stored.value());
         return value instanceof Flaw ? null : value;
     }
 
@@ -136,10 +186,13 @@ public final class RecordFields {
         return (Flaw) (isKey ? key : value);
     }
 
-    /// As [#value], by the writer's schema; null if that is the reader's.
+    /// As [#value], with the names that a whole value shows; null if these are the same.
     Object writtenValue() {
-        if (writtenValue == UNPARSED) writtenValue = hasEvolved() ? structure("value", decodedValue, null) : null;
-        return writtenValue instanceof Flaw ? null : writtenValue;
+        if (writtenValue != UNPARSED) return writtenValue;
+        if (value() == null || !hasEvolved() && !carriesSchema()) return null;
+        TypedValue whole = hasSchema() ? typedValue : new JsonPlans(meter).plain(ByteBuffer.wrap(exactValue()));
+        writtenValue = comparable(whole.tree(ReadingPlan.Form.MEANT_AS_WRITTEN, FieldSelection.ALL));
+        return writtenValue;
     }
 
     /// The value's outermost fields in their order; empty if the value is not a JSON object.
@@ -171,7 +224,7 @@ public final class RecordFields {
         }
     }
 
-    /// The number that a field holds; null if it holds none. Protobuf's JSON puts 64-bit numbers in quotes.
+    /// The number that a field holds; null if it holds none. JSON often has large numbers in quotes.
     public static BigDecimal number(Object field) {
         if (field instanceof BigDecimal number) return number;
         return field instanceof String text && NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
@@ -182,19 +235,52 @@ public final class RecordFields {
         return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private Object structure(String part, Decoded.Text decoded, byte[] otherwise) {
+    /// Gives a [ValueTree] one class for all finite numbers, and Base64 for bytes.
+    static Object comparable(Object tree) {
+        return ValueTree.mapped(tree, leaf -> switch (leaf) {
+            case Long whole -> BigDecimal.valueOf(whole);
+            case Float _, Double _ -> Double.isFinite(((Number) leaf).doubleValue()) ? PlainJson.number(leaf.toString())
+                    : Double.valueOf(leaf.toString());
+            case byte[] bytes -> Base64.getEncoder().encodeToString(bytes);
+            default -> leaf;
+        });
+    }
+
+    private Object structure(boolean isKey, Decoded.Text decoded, byte[] otherwise) {
+        String part = isKey ? "the key is " : "the value is ";
+        boolean isTyped = decoded != null && decoded.typed() != null;
+        if (isTyped && decoded.isStructure()) {
+            if (!isKey) typedValue = decoded.typed();
+            return decoded.fields();
+        }
         byte[] bytes = decoded == null ? otherwise : decoded.searched().getBytes(StandardCharsets.UTF_8);
         if (bytes == null) return null;
-        String text = Utf8Text.withoutMark(text(bytes)).stripLeading();
-        if (!text.startsWith("{") && !text.startsWith("[")) {
+        if (!beginsLikeJson(bytes)) {
+            String text = text(bytes);
             boolean isBinary = decoded == null && (text.indexOf('\0') >= 0 || text.indexOf('\ufffd') >= 0);
-            return new Flaw("the " + part + " is " + (isBinary ? "binary data" : "not a JSON object"), isBinary);
+            return new Flaw(part + (isBinary ? "binary data" : "not a JSON object"), isBinary);
         }
-        meter.need(PlainJson.treeBytes(bytes));
         try {
-            return PlainJson.readRecord(text);
+            // Bytes that are not UTF-8 do not hide the other fields.
+            byte[] valid = Utf8Text.isValid(bytes) ? bytes : text(bytes).getBytes(StandardCharsets.UTF_8);
+            var plans = new JsonPlans(meter);
+            boolean isChosen = decoded != null && decoded.format().equals(ReadAs.JSON.name());
+            TypedValue typed = isChosen ? plans.plain(ByteBuffer.wrap(valid)) : plans.typed(ByteBuffer.wrap(valid));
+            Object tree = typed.tree(FieldSelection.ALL);
+            if (!(tree instanceof Map || tree instanceof List)) {
+                typed = plans.plain(ByteBuffer.wrap(valid));
+                tree = typed.tree(FieldSelection.ALL);
+            }
+            if (!isKey) typedValue = typed;
+            return comparable(tree);
         } catch (IllegalArgumentException e) {
-            return new Flaw("the " + part + " is " + e.getMessage(), true);
+            return new Flaw(part + e.getMessage(), true);
         }
+    }
+
+    private static boolean beginsLikeJson(byte[] bytes) {
+        int at = Utf8Text.markLength(bytes, 0, bytes.length);
+        while (at < bytes.length && Character.isWhitespace(bytes[at])) at++;
+        return at < bytes.length && (bytes[at] == '{' || bytes[at] == '[');
     }
 }

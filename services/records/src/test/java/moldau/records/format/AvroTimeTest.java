@@ -12,6 +12,12 @@ import org.apache.avro.LogicalTypes;
 import org.junit.jupiter.api.Test;
 
 class AvroTimeTest {
+    private static String shown(LogicalType type, long number) {
+        var tree = new ValueTree(false);
+        AvroTime.push(type, number, tree);
+        return tree.value().toString();
+    }
+
     @Test
     void aTimestampIsReadAsDatabasesWriteItButNeedsItsOffset() {
         LogicalType millis = LogicalTypes.timestampMillis();
@@ -20,7 +26,7 @@ class AvroTimeTest {
             assertEquals(1_772_618_400_000L, AvroTime.number(millis, each), each);
         }
         assertNull(AvroTime.number(millis, "2026-03-04T10:00:00"));
-        assertEquals(Long.MAX_VALUE, AvroTime.number(millis, (String) AvroTime.shown(millis, Long.MAX_VALUE)));
+        assertEquals(Long.MAX_VALUE, AvroTime.number(millis, shown(millis, Long.MAX_VALUE)));
     }
 
     @Test
@@ -32,11 +38,11 @@ class AvroTimeTest {
             long number = (random.nextLong() >> random.nextInt(Long.SIZE)) / round * round;
 
             assertEquals(Instant.ofEpochMilli(number).toString(),
-                    AvroTime.shown(LogicalTypes.timestampMillis(), number));
+                    shown(LogicalTypes.timestampMillis(), number));
             assertEquals(Instant.EPOCH.plus(number, ChronoUnit.MICROS).toString(),
-                    AvroTime.shown(LogicalTypes.timestampMicros(), number));
+                    shown(LogicalTypes.timestampMicros(), number));
             assertEquals(Instant.EPOCH.plusNanos(number).toString(),
-                    AvroTime.shown(LogicalTypes.timestampNanos(), number));
+                    shown(LogicalTypes.timestampNanos(), number));
         }
     }
 }

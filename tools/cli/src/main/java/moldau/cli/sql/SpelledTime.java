@@ -83,7 +83,7 @@ record SpelledTime(LogicalType type, Kind kind, String field, boolean isDeclared
                     + " ($1).day::bigint) as date)";
             case TIME_PARTS -> timeOfDay("(($1).hours::bigint * 3600 + ($1).minutes::bigint * 60"
                     + " + ($1).seconds::bigint) * 1000000 + ($1).nanos::bigint // 1000");
-            case DECIMAL_BYTES, DECIMAL_WITH_SCALE, DECIMAL_PARTS, DECIMAL_DIGITS -> throw new AssertionError(type);
+            default -> throw new AssertionError(type);
         };
     }
 

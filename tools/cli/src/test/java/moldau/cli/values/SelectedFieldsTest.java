@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
-import moldau.records.format.Evolution;
-import moldau.records.format.JsonSpelling;
-import moldau.records.format.NamedBranch;
+import moldau.records.format.MeaningSink;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.SchemaType;
+import moldau.records.format.ValuePlan;
+import moldau.records.format.ValueTree;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
@@ -57,36 +57,38 @@ class SelectedFieldsTest {
             String renamed = Pattern.compile("\"f(\\d+)\"| f(\\d+)").matcher(text).replaceAll(name -> scalars.oneIn(2)
                     ? "$0" : name.group(1) != null ? "\"g$1\",\"aliases\":[$0]" : " g$2");
             ParsedSchema writer = format.parse(text, new LinkedHashMap<>());
-            Evolution evolution =
-                    format.parse(renamed, new LinkedHashMap<>()).evolutionFrom(writer, null, MemoryMeter.UNLIMITED);
+            ParsedSchema latest = format.parse(renamed, new LinkedHashMap<>());
             for (int i = 0; i < VALUES; i++) {
-                compare(writer, evolution, writer.encode(PlainJson.read(rows.row()), null), scalars, seed);
+                compare(writer, latest, writer.encode(PlainJson.read(rows.row()), null), scalars, seed);
             }
         }
         assertTrue(refused > 0 && shortened > 0, refused + " refused, " + shortened + " shortened");
     }
 
-    private void compare(ParsedSchema writer, Evolution evolution, byte[] intact, Scalars scalars, int seed) {
-        Object example = decoded(writer, evolution, intact, FieldSelection.ALL);
+    private void compare(ParsedSchema writer, ParsedSchema latest, byte[] intact, Scalars scalars, int seed) {
+        Object example = decoded(writer, latest, intact, FieldSelection.ALL);
         List<List<String>> paths = List.of(path(example, scalars), path(example, scalars));
         FieldSelection wanted = paths.stream().map(FieldSelection::of).reduce(FieldSelection.NONE, FieldSelection::and);
         for (byte[] payload : List.of(intact, Damage.to(intact, scalars.random()))) {
-            Object whole = decoded(writer, evolution, payload, FieldSelection.ALL);
-            Object part = decoded(writer, evolution, payload, wanted);
+            Object whole = decoded(writer, latest, payload, FieldSelection.ALL);
+            Object part = decoded(writer, latest, payload, wanted);
             String what = "seed " + seed + ", " + wanted + " of " + HexFormat.of().formatHex(payload);
             assertEquals(whole == null, part == null, what);
-            for (List<String> each : paths) assertEquals(at(whole, each), at(part, each), what);
+            for (List<String> each : paths) {
+                assertEquals(PlainJson.write(at(whole, each)), PlainJson.write(at(part, each)), what);
+            }
             if (whole == null) refused++;
             if (PlainJson.write(part).length() < PlainJson.write(whole).length()) shortened++;
         }
     }
 
     /// @return null if the payload is refused
-    private static Object decoded(ParsedSchema writer, Evolution evolution, byte[] payload, FieldSelection wanted) {
+    private static Object decoded(ParsedSchema writer, ParsedSchema latest, byte[] payload, FieldSelection wanted) {
         try {
-            Object value = writer.decoder(evolution == null ? wanted : evolution.withSources(wanted),
-                    JsonSpelling.PLAIN, MemoryMeter.UNLIMITED).apply(ByteBuffer.wrap(payload));
-            return NamedBranch.unnamed(evolution == null ? value : evolution.apply(value));
+            var tree = new ValueTree(false);
+            var meaning = new MeaningSink(ValuePlan.of(writer, latest, null), false, MemoryMeter.UNLIMITED);
+            writer.read(ByteBuffer.wrap(payload), meaning.into(wanted, tree), MemoryMeter.UNLIMITED);
+            return tree.value();
         } catch (IllegalArgumentException _) {
             return null;
         }

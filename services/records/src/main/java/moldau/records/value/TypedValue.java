@@ -1,0 +1,42 @@
+package moldau.records.value;
+
+import java.nio.ByteBuffer;
+import moldau.records.format.ValueSink;
+import moldau.records.format.ValueTree;
+import moldau.records.format.ValueType;
+import moldau.records.json.FieldSelection;
+
+/// A key or a value whose schema is known, and whose bytes have not been read yet. For its decoder's thread.
+///
+/// @param plan the same object for all values of one schema
+/// @param payload backed by an array
+public record TypedValue(ReadingPlan plan, ByteBuffer payload) {
+    /// What the schema declares; [ValueType.Simple#UNKNOWN] without one.
+    public ValueType type() {
+        return plan.type();
+    }
+
+    /// Streams the wanted fields into a sink, in what they mean. It can be called again.
+    ///
+    /// @throws IllegalArgumentException if the bytes are corrupt, also in a field that is not wanted
+    public void into(FieldSelection wanted, ValueSink sink) {
+        plan.read(payload, ReadingPlan.Form.MEANT, wanted, sink);
+    }
+
+    /// Returns the wanted fields as a [ValueTree] without branches.
+    public Object tree(FieldSelection wanted) {
+        return tree(ReadingPlan.Form.MEANT, wanted);
+    }
+
+    Object tree(ReadingPlan.Form form, FieldSelection wanted) {
+        var tree = new ValueTree(form == ReadingPlan.Form.EXPORTED);
+        plan.read(payload, form, wanted, tree);
+        return tree.value();
+    }
+
+    String json(ReadingPlan.Form form, boolean namesBranches) {
+        var text = new JsonText(namesBranches);
+        plan.read(payload, form, FieldSelection.ALL, text);
+        return text.finish();
+    }
+}
