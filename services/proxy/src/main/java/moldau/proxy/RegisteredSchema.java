@@ -33,7 +33,7 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
     static RegisteredSchema ofId(RegistryClient registry, int id, String subject) {
         SchemaDefinition definition = registry.byId(id, subject);
         return new RegisteredSchema(id, definition.type(), null,
-                registry.parse(definition, SubjectNames.USUAL_CONTEXT));
+                registry.parse(definition.forWriting(), SubjectNames.USUAL_CONTEXT));
     }
 
     /// As Confluent's API finds a schema: by at most one of an id, a version and a text, and else the latest. It must
@@ -87,7 +87,8 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
     private static RegisteredSchema inSubject(RegistryClient registry, int id, String subject) {
         SchemaDefinition definition = registry.byId(id, subject);
         SubjectVersion version = registry.lookUp(subject, definition);
-        return new RegisteredSchema(id, definition.type(), version, registry.parse(definition, version.context()));
+        return new RegisteredSchema(id, definition.type(), version,
+                registry.parse(definition.forWriting(), version.context()));
     }
 
     static RegisteredSchema ofVersion(RegistryClient registry, String subject, String version) {
@@ -106,7 +107,7 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
 
     private static RegisteredSchema of(RegistryClient registry, SubjectVersion version) {
         return new RegisteredSchema(version.id(), version.definition().type(), version,
-                registry.parse(version.definition(), version.context()));
+                registry.parse(version.definition().forWriting(), version.context()));
     }
 
     /// @return null for JSON's null, as serializers do

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import moldau.base.Printable;
 import moldau.records.format.SchemaType;
 import moldau.records.json.JsonFields;
 import moldau.records.json.PlainJson;
@@ -49,6 +50,24 @@ public record SchemaDefinition(String type, String text, List<Use> references, O
                 "references", references.isEmpty() ? null : references.stream().map(Use::json).toList(),
                 "metadata", metadata, "ruleSet", ruleSet, "schema", text));
         return object;
+    }
+
+    /// Returns this schema to a writer. No writer of Moldau applies rules, so one that ignored them would store in clear
+    /// text what a rule encrypts.
+    ///
+    /// @throws RegistryError if it has a rule for writing that is not disabled
+    public SchemaDefinition forWriting() {
+        if (!(ruleSet instanceof Map<?, ?> kinds)) return this;
+        for (Object rules : kinds.values()) {
+            for (Object each : rules instanceof List<?> list ? list : List.of()) {
+                if (!(each instanceof Map<?, ?> rule) || Boolean.TRUE.equals(rule.get("disabled"))
+                        || !String.valueOf(rule.get("mode")).startsWith("WRITE")) continue;
+                throw new RegistryError(RegistryError.NOT_PERMITTED, "the schema has the rule '"
+                        + Printable.of(String.valueOf(rule.get("name"))) + "' for writing, which Moldau cannot apply;"
+                        + " write with a serializer that applies it, or by a version without it");
+            }
+        }
+        return this;
     }
 
     /// A property of its metadata; null if it has none of that name.

@@ -50,7 +50,7 @@ public interface RecordEncoder {
 
     private static RecordEncoder of(SchemaLookup registry, int id, SchemaDefinition definition, String context,
             String message, InputValues times) {
-        ParsedSchema parsed = registry.parse(definition, context);
+        ParsedSchema parsed = registry.parse(definition.forWriting(), context);
         DataType type = parsed.type(message);
         SchemaType format = SchemaType.named(definition.type());
         return new RecordEncoder() {

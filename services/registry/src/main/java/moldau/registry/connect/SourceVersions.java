@@ -88,7 +88,7 @@ final class SourceVersions {
     }
 
     private Target target(String topic, String subject, int id, SchemaDefinition definition) {
-        ParsedSchema parsed = registry.parse(definition, SubjectNames.context(subject));
+        ParsedSchema parsed = registry.parse(definition.forWriting(), SubjectNames.context(subject));
         Declaration declared = parsed.declaration(null);
         SchemaType format = SchemaType.valueOf(definition.type());
         boolean isOpen = settings.part == SchemaMark.KEY && format == SchemaType.JSON

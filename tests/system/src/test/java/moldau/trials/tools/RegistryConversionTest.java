@@ -24,6 +24,7 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.TopicSpec;
+import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaDefinition;
 import moldau.records.value.RecordEncoder;
 import moldau.registry.connect.ConverterProperties;
@@ -336,6 +337,19 @@ class RegistryConversionTest {
         assertFailsNaming("value.converter.ignore.undeclared.fields=true", () -> read("open", bytes));
         assertEquals("Struct{in=Struct{a=1}}", read("open", bytes, "ignore.undeclared.fields").toString());
         assertEquals("Struct{}", read("open", encoder.encode("{\"b\":null}")).toString());
+    }
+
+    @Test
+    void nobodyWritesByASchemaWithARuleForWriting() {
+        for (String mode : List.of("WRITEREAD", "READ")) {
+            Object rules = Map.of("domainRules", List.of(Map.of("name", "hide", "type", "ENCRYPT", "mode", mode)));
+            registry.register(mode + "-value", new SchemaDefinition("AVRO", "\"string\"", List.of(), null, rules),
+                    false, Map.of());
+        }
+
+        assertFailsNaming("rule 'hide'", () -> converter().fromConnectData("WRITEREAD", Schema.STRING_SCHEMA, "a"));
+        assertThrows(RegistryError.class, () -> RecordEncoder.of(registry, "WRITEREAD-value", null));
+        converter().fromConnectData("READ", Schema.STRING_SCHEMA, "a");
     }
 
     @Test
