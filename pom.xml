@@ -46,6 +46,7 @@
     <module>libraries/streams</module>
     <module>libraries/streams-test</module>
     <module>services/records</module>
+    <module>services/sql</module>
     <module>services/registry</module>
     <module>services/http</module>
     <module>services/operations</module>
@@ -175,6 +176,7 @@
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-records</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId><version>${project.version}</version></dependency>

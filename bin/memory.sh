@@ -153,7 +153,7 @@ jvm_options() { # [HEAP]: of a process that is no node, unless the user sets it
 }
 
 # As jvm_options, for `moldau sql` and `moldau table`, whose --memory is for the whole process. The heap gets a quarter
-# of it, and the command divides the rest. A value below 384 limits DuckDB alone, and leaves the default heap.
+# of it, and the command divides the rest. It refuses a value below 384, for which the heap is the default one.
 sql_options() { # ARGS...
   local each before='' memory=1024 heap
   for each in "$@"; do

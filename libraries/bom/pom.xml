@@ -30,6 +30,7 @@
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-state</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-records</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId><version>${project.version}</version></dependency>

@@ -26,6 +26,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-records</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-sql</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-http</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>

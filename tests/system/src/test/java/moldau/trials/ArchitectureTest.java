@@ -41,7 +41,7 @@ class ArchitectureTest {
 
     private static final DescribedPredicate<JavaClass> SERVICES = resideInAnyPackage("moldau.http..", "moldau.records..",
             "moldau.registry..", "moldau.balance..", "moldau.status..", "moldau.history..", "moldau.backup..",
-            "moldau.replay..", "moldau.console..", "moldau.proxy..", "moldau.tables..");
+            "moldau.replay..", "moldau.console..", "moldau.proxy..", "moldau.tables..", "moldau.sql..");
 
     private static final String ADMIN_ENGINE = "moldau.client.engine.admin";
 
@@ -75,6 +75,7 @@ class ArchitectureTest {
             entry("client", Set.of("base", "wire")),
             entry("streams", Set.of("base", "wire", "client")),
             entry("records", Set.of("base", "wire", "client")),
+            entry("sql", Set.of("base", "wire", "client", "records")),
             entry("registry", Set.of("base", "wire", "client", "records")),
             entry("http", Set.of("base", "wire", "client", "records", "registry")),
             entry("balance", Set.of("base", "wire", "client")),
@@ -94,7 +95,7 @@ class ArchitectureTest {
                     "backup", "replay")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams", "replay", "console",
                     "records", "registry", "http", "balance", "status", "history", "backup", "server", "analytics",
-                    "broker", "tables", "apply"))));
+                    "broker", "sql", "tables", "apply"))));
 
     /// The field is not static, because it would fill the heap of all tests that run later in this process.
     private final JavaClasses classes = ArchConfiguration.withThreadLocalScope(configuration -> {

@@ -22,7 +22,7 @@ enum Part {
             "/server/NodeOptions", "^tests/compatibility/release", "^docs/get-started/install\\.md$"),
     CHART("^dist/(helm|image)/", "^dist/trials/(chart|kube|release|machine|in-cgroups)",
             "^tools/cli/.*/cli/(server|pod)/", "/(Monitoring|Stop)Route", "^docs/.*/kubernetes\\.md$"),
-    CONNECT("^bin/(worker|connect)", "[/-]connect/", "/cli/sql/", "/Connect[A-Z][^/]*$", "connectors\\."),
+    CONNECT("^bin/(worker|connect)", "[/-]connect/", "/sql/", "/Connect[A-Z][^/]*$", "connectors\\."),
     BROWSER("^(services/(console|http)|tools/analytics)/"),
     MIXED("^(core|node/(?!server/)[^/]+)/", "/cli/kafka/"),
     TORTURE("^(core|node/(log|replication|state))/"),

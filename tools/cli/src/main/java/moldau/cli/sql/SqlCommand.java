@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
@@ -11,7 +12,13 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ReadAsOptions;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
+import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Terminal;
+import moldau.records.csv.CsvCells;
+import moldau.sql.QueryMemory;
+import moldau.sql.ReadOptions;
+import moldau.sql.TopicQuery;
+import moldau.sql.TopicSource;
 
 /// `moldau sql QUERY`. This class names nothing of DuckDB, so that its help works where DuckDB is not installed.
 public final class SqlCommand {
@@ -26,9 +33,9 @@ public final class SqlCommand {
                         "the format of the result (default: by the extension of --file, else table)")
                 .value("--file", "path", "write the result to this file, with gzip if its name ends in .gz")
                 .flag("--plain", "in CSV, put no apostrophe before texts that a spreadsheet would run as formulas")
-                .flag("--strict-json", "in JSON, write null for NaN and the infinities")
-                .value(QueryMemory.OPTION, "MB", "what the whole process may use; below " + QueryMemory.PROCESS_MB_MIN
-                        + ", DuckDB alone (default: " + QueryMemory.DEFAULT_MB + ")")
+                .flag(ReadOptions.SKIP, "leave out the records whose keys or values cannot be decoded")
+                .value(QueryMemory.OPTION, "MB", "what the whole process may use, at least "
+                        + QueryMemory.PROCESS_MB_MIN + " (default: " + QueryMemory.DEFAULT_MB + ")")
                 .flag("--stats", "say how many records were read"))), words);
         if (given == null) return Exit.OK;
         if (given.words().size() != 1) throw given.grammar().misused("give one query, in quotes");
@@ -43,23 +50,24 @@ public final class SqlCommand {
         if (file != null && OTHER_COMPRESSION.matcher(file.toString()).matches() && !given.has("--output")) {
             throw given.grammar().misused("--file can be compressed only with gzip, as in result.csv.gz");
         }
-        var style = new ResultWriter.Style(given.has("--plain"), given.has("--strict-json"));
-        if (style.isPlain() && !format.equals("csv")) throw given.grammar().misused("--plain needs -o csv");
-        if (style.isStrict() && !format.equals("json")) throw given.grammar().misused("--strict-json needs -o json");
-        QueryMemory memory = QueryMemory.of(given, terminal.err());
+        if (given.has("--plain") && !format.equals("csv")) throw given.grammar().misused("--plain needs -o csv");
+        QueryMemory memory = !given.has(QueryMemory.OPTION) ? QueryMemory.byDefault()
+                : QueryMemory.of(given.integer(QueryMemory.OPTION, 0, QueryMemory.PROCESS_MB_MIN));
         ReadAsOptions choices = ReadAsOptions.of(given);
-        ScriptRelease release = ScriptRelease.of(terminal.environment());
+        var options = new ReadOptions(choices::key, choices::value, given.has(ReadOptions.SKIP));
         requireDuckDb();
+        // Hooks delete the temporary files, and DuckDB's library if it had to be unpacked.
+        ProcessEnd.runHooks();
+        Consumer<String> notice = each -> terminal.err().println("% " + each);
         return Session.run(terminal, given, null, cluster -> {
-            var source = new TopicSource(cluster, () -> RegistryOption.open(terminal, given, cluster), choices);
-            try (var database = new LockedDatabase(memory)) {
-                var query = new TopicQuery(database, source, given.words().getFirst(), format, release);
-                query.run();
-                var writer = new ResultWriter(database, query.rowBytes(), query.hasNestedFields(), style);
-                writer.write(format, file, terminal.out());
+            var source = new TopicSource(cluster::admin, cluster.settings(),
+                    () -> RegistryOption.open(terminal, given, cluster).forDecoding(), options, notice);
+            try (var query = new TopicQuery(source, memory, given.words().getFirst())) {
+                var csv = new CsvCells(given.has("--plain"));
+                new ResultOutput(query.run(format.equals("parquet")), csv).write(format, file, terminal.out());
                 terminal.out().flush();
-                query.remarks(given.has("--stats")).forEach(each -> terminal.err().println("% " + each));
-                writer.remarks().forEach(each -> terminal.err().println("% " + each));
+                query.remarks(given.has("--stats")).forEach(notice);
+                csv.notices("--plain").forEach(notice);
             } catch (OutOfMemoryError e) {
                 throw memory.exhausted();
             }

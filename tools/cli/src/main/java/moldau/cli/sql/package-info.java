@@ -1,3 +1,2 @@
-/// `moldau sql`. DuckDB runs the query in the command's process, and [TopicTable] gives it the records of a topic.
-/// Start at [TopicQuery].
+/// `moldau sql`: its options, and where its result goes. The engine is in `moldau.sql`.
 package moldau.cli.sql;

@@ -1,0 +1,160 @@
+package moldau.sql;
+
+import static moldau.sql.BoundPlan.constant;
+import static moldau.sql.BoundPlan.holds;
+import static moldau.sql.BoundPlan.scale;
+import static moldau.sql.BoundPlan.type;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import moldau.base.Printable;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
+import moldau.sql.BoundPlan.Operation;
+
+/// The operations that DuckDB would carry out, and whose results would be silently wrong. Each method only looks at the
+/// types in a [BoundPlan].
+final class Refusals {
+    /// The operations that go by the order of all their operands.
+    private static final Pattern ORDERS = Pattern.compile("order by|COMPARE_(LESS|GREATER|BETWEEN|NOT_BETWEEN).*"
+            + "|min|max|least|greatest|median|mad|.*quantile.*|(list|array)_(.*sort|grade_up|aggr.*)");
+    /// The operations that go by the order of their second operand.
+    private static final Pattern ORDERS_BY_SECOND = Pattern.compile("arg_?(min|max).*|(min|max)_by");
+    /// The functions that mean the text of JSON, with its quotes.
+    private static final Pattern TAKES_JSON_AS_TEXT = Pattern.compile("json.*|string_agg|\\|\\||concat.*");
+    /// The functions on times whose results have no nanoseconds anyway.
+    private static final Pattern OF_CALENDAR = Pattern.compile(
+            "date_?(trunc|part|diff)|time_bucket|strftime|timezone|.*(year|quarter|month|week|day|dow|hour|minute).*");
+    private static final Pattern BEGINS_LIKE_JSON = Pattern.compile("[-\\d\"{\\[]|true$|false$|null$");
+    private static final Set<String> EQUALITIES = Set.of("COMPARE_EQUAL", "COMPARE_NOTEQUAL", "COMPARE_IN",
+            "COMPARE_NOT_IN", "COMPARE_DISTINCT_FROM", "COMPARE_NOT_DISTINCT_FROM");
+    private static final Set<String> INTERPOLATING = Set.of("median", "quantile_cont", "mad");
+    private static final Set<String> SUBSCRIPTS = Set.of("array_extract", "list_extract", "list_element");
+
+    private Refusals() {}
+
+    /// @throws Failure for the first such operation
+    static void check(List<Operation> plan) {
+        for (Operation each : plan) {
+            checkSubscript(each);
+            checkJson(each);
+            checkDecimal(each);
+            checkNanoseconds(each);
+        }
+    }
+
+    private static void checkSubscript(Operation call) {
+        Object index = constant(call.operands().getLast());
+        if (SUBSCRIPTS.contains(call.name()) && type(call.first()).equals("LIST") && BigDecimal.ZERO.equals(index)) {
+            throw LockedDatabase.failure("subscripts begin at 1, so [0] of " + named(call.first()) + " is always NULL")
+                    .hint("for the first element", "[1]");
+        }
+        if (call.name().equals(BoundPlan.JSON_SUBSCRIPT) && String.valueOf(index).matches("(\\$\\[)?\\d+]?")) {
+            throw needsCast(named(call.first()) + " is JSON, whose elements count from 0 and not from 1")
+                    .hint("for the first element", "NAME->0, or (NAME::json[])[1]");
+        }
+    }
+
+    private static void checkJson(Operation call) {
+        for (SyntaxTree each : ordered(call)) {
+            if (holds(each, "JSON")) throw mixed(each, "would be ordered as text");
+        }
+        if (call.name().equals(BoundPlan.IMPLICIT_CAST) && type(call.first()).equals("JSON")
+                && !TAKES_JSON_AS_TEXT.matcher(call.caller()).matches()) {
+            throw mixed(call.first(), "would be converted to " + type(call.result()) + " unasked");
+        }
+        if (EQUALITIES.contains(call.name()) && call.first().is("OPERATOR_CAST")
+                && type(call.first()).equals("VARCHAR")) {
+            SyntaxTree source = call.first().list("children").getFirst();
+            boolean lacksQuotes = call.operands().stream().anyMatch(each ->
+                    constant(each) instanceof String text && !BEGINS_LIKE_JSON.matcher(text).lookingAt());
+            if (type(source).equals("JSON") && lacksQuotes) throw mixed(source, "keeps its quotes as VARCHAR");
+        }
+    }
+
+    private static void checkDecimal(Operation call) {
+        if (!type(call.first()).equals("DECIMAL")) return;
+        boolean losesPlaces = call.name().equals(BoundPlan.IMPLICIT_CAST) && type(call.result()).equals("DECIMAL")
+                && scale(call.result()) < scale(call.first());
+        if (losesPlaces) {
+            throw needsCast("DuckDB would round " + named(call.first()) + " to " + scale(call.result())
+                    + " decimal places, because it meets a DECIMAL of 38 digits")
+                    .hint("cast both", "NAME::decimal(38, " + scale(call.first()) + "), or NAME::double");
+        }
+        if (INTERPOLATING.contains(call.name())) {
+            throw needsCast(call.name() + " would cut its result to the decimal places of " + named(call.first()))
+                    .hint("write", "NAME::double");
+        }
+    }
+
+    private static void checkNanoseconds(Operation call) {
+        if (call.name().equals(BoundPlan.IMPLICIT_CAST) && type(call.first()).endsWith("_NS")
+                && type(call.result()).matches("TIME.*(?<!_NS)") && !OF_CALENDAR.matcher(call.caller()).matches()) {
+            throw needsCast("DuckDB would round the nanoseconds of " + named(call.first()))
+                    .hint("for microseconds", "NAME::timestamptz, or NAME::timestamp")
+                    .hint("for the exact number", "epoch_ns(NAME)");
+        }
+    }
+
+    /// @param marked the plan in which texts with some times are `JSON`
+    static void checkSomeTimes(List<Operation> marked) {
+        marked.stream().flatMap(each -> ordered(each).stream()).filter(each -> holds(each, "JSON")).forEach(each -> {
+            throw needsCast(named(each) + " has times and other texts, and would be ordered as text")
+                    .hint("for its times", "try_cast(NAME as timestamptz), which is NULL for other texts")
+                    .hint("for the order of texts", "NAME::varchar");
+        });
+    }
+
+    /// DuckDB counts NaN as above all numbers. A query may show such a field, but to compute with it, it must say what
+    /// NaN is to mean.
+    ///
+    /// @param marked the plan in which the fields with NaN are `FLOAT`, a type that no column has otherwise
+    static boolean computesWithNaN(List<Operation> marked) {
+        return marked.stream().anyMatch(each -> ordered(each).stream().anyMatch(it -> holds(it, "FLOAT"))
+                || each.name().endsWith(BoundPlan.CAST) && holds(each.first(), "FLOAT")
+                        && !holds(each.result(), "FLOAT") && !type(each.result()).matches("VARCHAR|JSON"));
+    }
+
+    /// @param marked as for [#computesWithNaN]
+    static boolean testsForNaN(List<Operation> marked) {
+        return marked.stream().filter(each -> each.name().matches("isnan|isfinite") || EQUALITIES.contains(each.name())
+                        && each.operands().stream().anyMatch(it -> "nan".equalsIgnoreCase("" + constant(it))))
+                .anyMatch(each -> each.result().all().anyMatch(it -> type(it).equals("FLOAT")));
+    }
+
+    static Failure ofNaN(String field) {
+        return needsCast(Printable.escape(field) + " has NaN, which SQL counts as above all numbers, and which makes a"
+                + " sum NaN")
+                .hint("to leave it out", "nullif(NAME, 'NaN'), or where not isnan(NAME)");
+    }
+
+    private static List<SyntaxTree> ordered(Operation call) {
+        if (ORDERS_BY_SECOND.matcher(call.name()).matches()) return call.operands().subList(1, 2);
+        return ORDERS.matcher(call.name()).matches() ? call.operands() : List.of();
+    }
+
+    private static Failure mixed(SyntaxTree value, String harm) {
+        return withCasts(needsCast(named(value) + " is JSON, as a field with values of several types is, and " + harm));
+    }
+
+    /// Adds the ways from JSON to another type.
+    static Failure withCasts(Failure failure) {
+        return failure.hint("for the numbers of JSON", "try_cast(NAME as double), which is NULL for other values")
+                .hint("for its times", "try_cast(NAME as timestamptz)")
+                .hint("for its text", "(NAME->>'$')");
+    }
+
+    static Failure needsCast(String message) {
+        return Failure.of(Exit.FAILED, "M-2082 NEEDS_CAST", message);
+    }
+
+    /// A column or a field of a struct by its name.
+    private static String named(SyntaxTree value) {
+        List<SyntaxTree> operands = value.list("children");
+        boolean isField = value.child("qname").values("path").contains("struct_extract");
+        Object name = isField ? constant(operands.getLast()) : value.text("alias");
+        return name instanceof String text && !text.isEmpty() ? "'" + Printable.escape(text) + "'" : "a value";
+    }
+}

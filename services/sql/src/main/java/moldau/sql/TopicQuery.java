@@ -1,0 +1,177 @@
+package moldau.sql;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.base.Printable;
+import moldau.base.Spelling;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
+import moldau.sql.BoundPlan.Operation;
+
+/// Runs one query, as it was written, over the topics that it names. Its columns get their types first. The result is
+/// stored and checked, so that a failing query prints nothing.
+public final class TopicQuery implements AutoCloseable {
+    /// The aggregates that cut their result to the places of a `DECIMAL`, and their further parameters.
+    private static final Map<String, String> INTERPOLATING = Map.of("median", "", "quantile_cont", ", q");
+
+    private final LockedDatabase database;
+    private final TopicSource source;
+    private final String sql;
+    private final List<TopicTable> tables = new ArrayList<>();
+    private SyntaxTree query;
+
+    /// Registers a shutdown hook that deletes DuckDB's temporary files.
+    public TopicQuery(TopicSource source, QueryMemory memory, String sql) {
+        this.database = new LockedDatabase(memory);
+        this.source = source;
+        this.sql = sql;
+    }
+
+    /// @return the result, which can be read until this query is closed
+    /// @throws Failure if the query fails, or its result would be wrong
+    public QueryResult run(boolean isForParquet) {
+        try {
+            query = SyntaxTree.parse(database, sql);
+            openTables();
+            interpolateDecimalsAsDoubles();
+            List<Operation> plan = BoundPlan.operations(database, sql, query);
+            Refusals.check(plan);
+            if (leaves().anyMatch(SqlType.SomeTimes.class::isInstance)) {
+                Refusals.checkSomeTimes(planMarking(SqlType.SomeTimes.class::isInstance));
+            }
+            store(isForParquet);
+            checkNaN();
+            return new QueryResult(database, rowBytes());
+        } catch (SQLException e) {
+            tables.forEach(TopicTable::checkReaders);
+            throw explained(e);
+        } finally {
+            tables.forEach(TopicTable::close);
+        }
+    }
+
+    private void openTables() throws SQLException {
+        if (query.all().anyMatch(each -> each.text("show_type").equals("SHOW_SPECIAL"))) {
+            throw LockedDatabase.failure("the tables are the cluster's topics").hint("to list them", "moldau topics");
+        }
+        Map<String, List<SyntaxTree>> references = query.all().filter(each -> each.is("BASE_TABLE")).collect(
+                Collectors.groupingBy(each -> each.text("table_name").toLowerCase(Locale.ROOT), LinkedHashMap::new,
+                        Collectors.toList()));
+        List<String> topics = references.isEmpty() ? List.of() : source.topics();
+        var names = new QueryNames(query);
+        for (List<SyntaxTree> places : references.values()) {
+            String topic = topic(places, topics);
+            if (topic == null) continue;
+            tables.add(new TopicTable(database, source, topic, names, new ScanBounds(database, query, places)));
+        }
+    }
+
+    /// @return null if the name is only that of a WITH clause
+    private String topic(List<SyntaxTree> places, List<String> topics) {
+        List<String> names = places.stream().map(place -> place.child("qualified_name").values("path").stream()
+                .map(String.class::cast).collect(Collectors.joining("."))).distinct().toList();
+        String name = names.getFirst();
+        if (!name.equals(places.getFirst().text("table_name"))) {
+            throw LockedDatabase.failure("a topic name with a dot needs double quotes")
+                    .hint("write", Printable.escape(LockedDatabase.identifier(name)));
+        }
+        if (names.size() == 1 && topics.contains(name)) return name;
+        List<String> alike = topics.stream().filter(name::equalsIgnoreCase).toList();
+        if (alike.size() == 1) return alike.getFirst();
+        if (alike.size() > 1) {
+            throw LockedDatabase.failure("SQL cannot tell the topics " + String.join(" and ", alike) + " apart");
+        }
+        if (query.all().anyMatch(each -> each.parts().get("key") instanceof String it && it.equalsIgnoreCase(name))) {
+            return null;
+        }
+        Failure failure = Failure.of(Exit.NOT_FOUND, "M-1003 UNKNOWN_TOPIC_OR_PARTITION",
+                "topic '" + Printable.escape(name) + "' does not exist, or you may not describe it");
+        String nearest = Spelling.to(name, topics);
+        throw nearest.isEmpty() ? failure : failure.hint("did you mean", nearest);
+    }
+
+    /// DuckDB's median of the decimals 0.1 and 0.2 is 0.1. An overload gives 0.15, as PostgreSQL does. A macro takes
+    /// no `filter`, `distinct` or `order by`, so a query that has them does without, and meets [Refusals].
+    private void interpolateDecimalsAsDoubles() throws SQLException {
+        for (var each : INTERPOLATING.entrySet()) {
+            List<SyntaxTree> calls = query.all().filter(it -> it.function().equals(each.getKey())).toList();
+            boolean arePlain = calls.stream().allMatch(it -> it.child("filter").isEmpty()
+                    && it.child("filter_expr").isEmpty() && !it.text("distinct").equals("true")
+                    && it.child("order_bys").values("orders").isEmpty());
+            if (calls.isEmpty() || !arePlain) continue;
+            database.execute(("create temporary macro %1$s(x%2$s) as system.main.%1$s(x%2$s), (x decimal(38, 18)%2$s)"
+                    + " as system.main.%1$s(x::double%2$s)").formatted(each.getKey(), each.getValue()));
+        }
+    }
+
+    private void store(boolean isForParquet) throws SQLException {
+        String rows = "from query(" + LockedDatabase.literal(sql) + ")";
+        var parquet = new ParquetResult(database, leaves().count());
+        if (isForParquet && parquet.isWide(rows)) {
+            parquet.writeQuery(rows);
+            return;
+        }
+        database.execute("create temporary table " + QueryResult.TABLE + " as " + rows);
+        if (isForParquet) parquet.writeTable(QueryResult.TABLE, rowBytes());
+    }
+
+    /// Only the run shows which fields have NaN. They are first looked at together, because most queries only show them.
+    private void checkNaN() throws SQLException {
+        List<SqlType> fields = tables.stream().flatMap(each -> each.withNaN().stream()).toList();
+        if (fields.isEmpty() || !Refusals.computesWithNaN(planMarking(fields::contains))) return;
+        for (SqlType each : fields) {
+            List<Operation> plan = planMarking(each::equals);
+            if (Refusals.computesWithNaN(plan) && !Refusals.testsForNaN(plan)) {
+                throw Refusals.ofNaN(((SqlType.Real) each).field());
+            }
+        }
+    }
+
+    /// Binds the query with stand-ins for some fields' types, to see what it does with these fields. Nothing runs.
+    private List<Operation> planMarking(Predicate<SqlType> isMarked) throws SQLException {
+        for (TopicTable each : tables) each.createView(isMarked);
+        List<Operation> plan = BoundPlan.operations(database, sql, query);
+        for (TopicTable each : tables) each.createView(_ -> false);
+        return plan;
+    }
+
+    private Stream<SqlType> leaves() {
+        return tables.stream().flatMap(TopicTable::leaves);
+    }
+
+    private Failure explained(SQLException e) {
+        Failure failure = database.explained(e);
+        String cause = e.getMessage().lines().findFirst().orElse("");
+        if (cause.contains("Referenced column") || cause.contains("Could not find key")) {
+            return failure.hint("to see the columns", "describe TOPIC")
+                    .hint("for a field that may be absent", "_value->>'$.NAME.PART'")
+                    .hint("text needs single quotes", "country = 'DE'");
+        }
+        return cause.contains("JSON") ? Refusals.withCasts(failure) : failure;
+    }
+
+    /// About how large a row of the result is, if it has all that was read of a record of each topic.
+    private long rowBytes() {
+        return tables.stream().mapToLong(TopicTable::rowBytes).sum();
+    }
+
+    /// What the user should know beside the result.
+    ///
+    /// @param withCounts whether to say how many records were read
+    public List<String> remarks(boolean withCounts) {
+        return tables.stream().flatMap(table -> table.remarks(withCounts).stream().map(it -> table.topic + ": " + it))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

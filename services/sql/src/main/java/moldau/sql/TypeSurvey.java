@@ -1,0 +1,165 @@
+package moldau.sql;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
+import moldau.client.TopicPartition;
+import moldau.client.engine.consumer.Shape;
+import moldau.records.format.JsonReading;
+import moldau.records.format.TimeValue;
+import moldau.records.format.TypeNames;
+import moldau.records.format.ValueType;
+import moldau.records.format.ValueType.Simple;
+import moldau.records.format.ValueType.Struct;
+import moldau.records.json.FieldSelection;
+import moldau.records.value.ReadingPlan;
+import moldau.records.value.TypeInference;
+import moldau.records.value.TypedValue;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Records;
+
+/// Reads records before a query runs, so that [TypeInference] finds the type that holds them all. For one thread.
+final class TypeSurvey implements RecordReader {
+    /// Values that have data as their names, such as user ids, would give columns without end.
+    private static final int FIELDS_MAX = 10_000;
+    /// The times that nanoseconds in 64 bits can count.
+    private static final long NANOS_FROM = Instant.parse("1678-01-01T00:00:00Z").getEpochSecond();
+    private static final long NANOS_UNTIL = Instant.parse("2262-01-01T00:00:00Z").getEpochSecond();
+    private static final Object[] EMPTY_ROW = {};
+
+    /// The dotted paths at which a number has more digits than a double, or a time is beyond those nanoseconds. A
+    /// type does not tell that.
+    final Set<String> extreme = new HashSet<>();
+    /// What the schemas of the records declare.
+    final Set<Struct> declared = new LinkedHashSet<>();
+    private final TopicValues values;
+    private final FieldSelection wanted;
+    private final Map<ReadingPlan, ValueType> types = new WeakHashMap<>();
+    private final List<String> path = new ArrayList<>();
+    private Struct type = new Struct(null, Map.of(), Set.of());
+    private long objects;
+
+    TypeSurvey(TopicValues values, FieldSelection wanted) {
+        this.values = values;
+        this.wanted = wanted;
+    }
+
+    Struct type() {
+        return type;
+    }
+
+    /// How many values were objects.
+    long objects() {
+        return objects;
+    }
+
+    @Override
+    public Object[] read(TopicPartition partition, Batch batch, Records at) {
+        if (!at.hasValue()) return EMPTY_ROW;
+        try {
+            TypedValue value = values.typed(Shape.RECEIVED.of(partition, batch, at));
+            if (!(value.tree(wanted) instanceof Map<?, ?> fields)) return EMPTY_ROW;
+            ValueType own = types.computeIfAbsent(value.plan(), _ -> declare(value.type()));
+            keep(TypeInference.widened(type, fields, own));
+            noteExtremes(fields);
+            objects++;
+        } catch (IllegalArgumentException _) {
+            // The query fails at this record, if it needs it.
+        }
+        return EMPTY_ROW;
+    }
+
+    /// Gives each field of a schema its type, whether or not a record has it, and returns what values are read by.
+    ValueType declare(ValueType schema) {
+        for (ValueType each : schema.branches()) {
+            if (!(each instanceof Struct struct)) continue;
+            declared.add(struct);
+            var fields = new LinkedHashMap<>(struct.fields());
+            fields.keySet().removeIf(name -> wanted.field(name) == null);
+            keep(TypeInference.common(type, leftToValues(new Struct(null, fields, Set.of()))));
+        }
+        return leftToValues(schema);
+    }
+
+    /// Schemas allow more than DuckDB holds, or computes well with: 64 digits, or nanoseconds. Few values have them,
+    /// so the values decide. The records of a union also get [TypeNames#FIELD].
+    private static ValueType leftToValues(ValueType type) {
+        return switch (type) {
+            case ValueType.Decimal(int _, int scale) -> new ValueType.Decimal(scale, scale);
+            case ValueType.Time time -> new ValueType.Time(time.kind(), 0);
+            case ValueType.ListOf list -> new ValueType.ListOf(leftToValues(list.element()));
+            case ValueType.MapOf map -> new ValueType.MapOf(leftToValues(map.element()));
+            case Struct struct -> {
+                var fields = new LinkedHashMap<>(struct.fields());
+                fields.replaceAll((_, each) -> leftToValues(each));
+                yield new Struct(struct.name(), fields, struct.required());
+            }
+            case ValueType.Mixed(List<ValueType> all) -> {
+                ValueType merged = TypeInference.common(all.stream().map(TypeSurvey::leftToValues).toList());
+                yield all.stream().filter(each -> each instanceof Struct it && it.name() != null).count() < 2 ? merged
+                        : TypeInference.common(merged, new Struct(null, Map.of(TypeNames.FIELD, Simple.TEXT),
+                                Set.of()));
+            }
+            case Simple _ -> type;
+        };
+    }
+
+    /// Adds what another thread has found in later records.
+    void add(TypeSurvey other) {
+        keep(TypeInference.common(type, other.type));
+        extreme.addAll(other.extreme);
+        declared.addAll(other.declared);
+        objects += other.objects;
+    }
+
+    private void keep(ValueType wider) {
+        type = (Struct) wider;
+        if (type.fields().size() <= FIELDS_MAX) return;
+        throw Failure.of(Exit.FAILED, "M-2085 TOO_MANY_FIELDS", "the values of " + values.topic + " have more than "
+                        + FIELDS_MAX + " different fields, which is too many columns")
+                .hint("either", "name the fields that you need, instead of *")
+                .hint("or take whole values", "select _value");
+    }
+
+    private void noteExtremes(Object value) {
+        if (value instanceof Map<?, ?> fields) {
+            fields.forEach((name, each) -> {
+                path.add((String) name);
+                noteExtremes(each);
+                path.removeLast();
+            });
+        } else if (value instanceof List<?> list) {
+            list.forEach(this::noteExtremes);
+        } else if (isExtreme(value)) {
+            // The type of a map's values is at the path of the map.
+            var names = new ArrayList<String>();
+            ValueType place = type;
+            for (String each : path) {
+                while (place instanceof ValueType.ListOf list) place = list.element();
+                if (!(place instanceof ValueType.MapOf)) names.add(each);
+                place = place.field(each);
+                if (place instanceof ValueType.Mixed) return;
+            }
+            extreme.add(String.join(".", names));
+        }
+    }
+
+    private static boolean isExtreme(Object value) {
+        return switch (value) {
+            case Long number -> (number > 1L << 53 || number < -1L << 53) && isExtreme(BigDecimal.valueOf(number));
+            case BigDecimal number -> !JsonReading.fitsDouble(number);
+            case TimeValue time -> !time.isInfinite() && (time.seconds() < NANOS_FROM || time.seconds() > NANOS_UNTIL);
+            case String text -> !text.startsWith("20") && isExtreme(TimeValue.parse(text));
+            case null, default -> false;
+        };
+    }
+}

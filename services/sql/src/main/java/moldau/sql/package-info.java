@@ -1,0 +1,2 @@
+/// SQL over topics, by DuckDB. Start with [moldau.sql.TopicQuery].
+package moldau.sql;
