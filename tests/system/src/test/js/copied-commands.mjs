@@ -293,7 +293,7 @@ async function connectors () {
 }
 
 async function replays () {
-  const letter = (job, group) => `echo '{"job":${job}}' | moldau produce dlq.jobs -k ${job} ` +
+  const letter = (job, group) => `echo '{"job":${job}}' | moldau produce dlq.jobs -k ${job} -H trace=1 ` +
     ['topic=jobs', 'partition=0', `offset=${job}`, `group=${group}`].map(each => `-H __dlq.errors.${each}`).join(' ')
   await prepare('moldau topic create jobs dlq.jobs -p 1', ...[1, 2, 3, 4].map(job => letter(job, job === 4 ? 'workers' : 'others')),
     'kafka-configs.sh --alter --entity-type topics --entity-name dlq.jobs --add-config errors.deadletterqueue.group.enable=true',

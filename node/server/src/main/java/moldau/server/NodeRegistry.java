@@ -57,6 +57,7 @@ final class NodeRegistry implements SchemaIds.Source {
     /// Makes the caller's clients decode records with the external registry that the settings name, or else with this
     /// one. Either shows the caller only what the caller's ACLs allow.
     CallerClients serve(CallerClients caller) {
+        caller.withNodeAdmin(() -> cluster.admin(Job.KEYS));
         return caller.withSchemaCache(schemas).withRegistry(() -> foreign(node.settings(), toOthers)
                 .<Registry>map(remote -> new ScreenedRegistry(remote, caller::admin)).orElseGet(() -> as(caller)));
     }

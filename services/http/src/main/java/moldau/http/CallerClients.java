@@ -2,6 +2,7 @@ package moldau.http;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
@@ -38,6 +39,8 @@ public final class CallerClients implements AutoCloseable {
     private volatile Supplier<String> shownAddress;
     private volatile IntFunction<String> shownBrokers = _ -> null;
     private volatile BooleanSupplier passwordIsValid = () -> true;
+    /// Null outside a node.
+    private volatile Supplier<ClusterAdmin> nodeAdmin;
     private RegistryClient schemas;
     private ClusterAdmin admin;
     private ClusterAdmin quickAdmin;
@@ -136,6 +139,27 @@ public final class CallerClients implements AutoCloseable {
     public synchronized CallerClients withSchemaCache(SchemaCache shared) {
         schemaCache = shared;
         return this;
+    }
+
+    /// Gives [#inspector] a client with the node's own permissions.
+    public CallerClients withNodeAdmin(Supplier<ClusterAdmin> admin) {
+        nodeAdmin = admin;
+        return this;
+    }
+
+    /// The client that finds out how a topic's records have to be written. The node looks for a caller who may write
+    /// the topic but lacks the `needed` permission, so no record that this client reads may be shown. Blocks.
+    public ClusterAdmin inspector(String topic, AclOperation needed) {
+        if (nodeAdmin == null) return admin();
+        int allowed = Math.max(0, admin().topics().metadataRequest(List.of(topic), true).await().topics().getFirst()
+                .topicAuthorizedOperations());
+        int write = 1 << AclOperation.WRITE.code();
+        return (allowed & (write | 1 << needed.code())) == write ? nodeAdmin.get() : admin();
+    }
+
+    /// The [#inspector] of a topic's keys.
+    public ClusterAdmin keyReader(String topic) {
+        return inspector(topic, AclOperation.READ);
     }
 
     /// Sets the token by which brokers recognize the requests that the console makes on its own to fill a page.

@@ -21,7 +21,7 @@ public record RangeReader(Consumer consumer, Poll poll, boolean readsAhead) {
     public static final Map<String, String> OF_SOURCE = settings("read_committed", 512 << 10);
     /// The settings for looking up single records, which an open transaction must not hide.
     public static final Map<String, String> OF_LOOKUPS = settings("read_uncommitted", 64 << 10);
-    /// The settings for finding out which offsets are committed, and where a topic's producers put their keys.
+    /// The settings for finding out which offsets are committed, and which records a replay has copied.
     public static final Map<String, String> OF_COMMITTED = settings("read_committed", 64 << 10);
 
     private static final Duration WAIT = Duration.ofMillis(50);

@@ -70,8 +70,13 @@ public final class Replay {
         Map<TopicPartition, Long> before = ends(notes);
         // Records that are not dead letters need a target, a condition or a range, so that a wrong topic name cannot
         // append a whole topic to itself.
-        select(before, request.target() != null || request.condition() != null || request.has(Option.RANGE), check);
-        if (selection.feedsDeadLetterTopic()) select(before, false, check);
+        boolean takesPlain = request.target() != null || request.condition() != null || request.has(Option.RANGE);
+        select(before, takesPlain, check);
+        if (selection.feedsDeadLetterTopic()) {
+            takesPlain = false;
+            select(before, false, check);
+        }
+        if (routing.compacted.read(check)) select(before, takesPlain, check);
         if (request.isOfOneRecord() && !selection.hasSeenRecord()) {
             throw new ReplayFailure(request.topic() + " has no committed record at that offset.");
         }
@@ -115,10 +120,7 @@ public final class Replay {
 
     private List<String> warnings() {
         var warnings = new ArrayList<>(selection.tally.sentences(Kind.WARNING));
-        warnings.addAll(routing.warnings);
         warnings.addAll(journal.doubts());
-        targets().stream().filter(routing.topics::hidesSettings).forEach(each -> warnings.add("You may not read the"
-                + " settings of " + each + ". If it is compacted, these records replace their keys' newer values."));
         return warnings;
     }
 
@@ -128,8 +130,6 @@ public final class Replay {
         List<String> groups = groupsReading(targets);
         effects.add("Other groups will see these records too: every consumer of " + String.join(", ", targets)
                 + " gets them" + (groups.isEmpty() ? "." : ", including " + String.join(", ", groups) + "."));
-        targets.stream().filter(routing.topics::isCompacted)
-                .forEach(each -> effects.add(each + " is compacted: they replace their keys' newer values."));
         effects.add(request.has(Option.KEEP_TIME)
                 ? "They keep their timestamps, so retention or a time to live may remove old ones at once."
                 : "They get the current time as their timestamp.");
@@ -159,9 +159,10 @@ public final class Replay {
     /// @return sentences about planned records that were not sent
     public List<String> send(Producer producer, BooleanSupplier isStopped) {
         sender = new ReplaySender(admin, producer, journal);
-        journal.storeSettledClaims(producer);
+        journal.storeFindings(producer);
         journal.dateLoss(producer);
         if (plan.count() > 0) journal.createIfMissing();
+        routing.compacted.readNew();
         var ranges = new ArrayList<RangeReader.Range>();
         selection.firsts.forEach((index, first) -> ranges.add(new RangeReader.Range(
                 new TopicPartition(request.topic(), index), first, selection.lasts.get(index) + 1)));
@@ -171,7 +172,8 @@ public final class Replay {
         long missed = plan.count() - sent() - sender.tally.count(ReplayTally.Remark.TOO_LARGE);
         assert missed >= 0 : missed;
         if (missed > 0) {
-            String why = isStopped.getAsBoolean() ? "the replay was stopped" : "they were deleted after the preview";
+            String why = isStopped.getAsBoolean() ? "the replay was stopped"
+                    : "they were deleted, or their keys were written, after the preview";
             problems.add("Not sent, because " + why + ": " + ReplayPlan.records(missed) + ".");
         }
         return problems;
@@ -181,7 +183,8 @@ public final class Replay {
         ReplayRecord record = ReplayRecord.of(stored);
         if (!selection.chosen.contains(record.sentTo(routing.target(record)))) return;
         ReplayRecord whole = routing.completed(record);
-        if (!whole.isLost()) sender.add(whole, routing.event(whole));
+        if (whole.isLost() || routing.compacted.hasChanged(whole, routing.target(record))) return;
+        sender.add(whole, routing.event(whole));
     }
 
     /// Returns how many records the brokers have acknowledged, also after [#send] has failed.

@@ -3,6 +3,7 @@ package moldau.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
@@ -58,11 +60,17 @@ final class ReplayJournal {
     /// For each claim of an interrupted replay, the records that were found in their targets. A preview must not write
     /// this to the journal.
     private final Map<String, JournalEntry> settled = new HashMap<>();
+    /// The records that no entry names, but whose copies were found in their targets.
+    private final List<RecordSet.Member> learned = new ArrayList<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private long position;
     private boolean hasLostEntries;
     /// The timestamp of the oldest entry that is left, which is newer than all that are lost.
     private long oldestEntryMs = Long.MAX_VALUE;
+    /// The timestamp of the oldest entry about this topic. An earlier journal may have had more, and been deleted.
+    private long knownSinceMs = Long.MAX_VALUE;
+    /// The timestamp of the last entry about an earlier topic of this name, of which this one may be a copy.
+    private long earlierTopicMs = Long.MIN_VALUE;
     private int foreignRecords;
 
     ReplayJournal(ClusterAdmin admin, RangeReader reader, String name, MetadataResponse.Topic source,
@@ -100,9 +108,20 @@ final class ReplayJournal {
         return sent.contains(record);
     }
 
-    /// Whether an entry that has been deleted may have been about this record.
+    /// Whether the record is older than all entries about its topic, so that only its target can show a replay.
+    boolean mayNotKnow(Received record) {
+        return record.timestampMs() <= knownSinceMs;
+    }
+
+    /// Whether a deleted entry, or one with another topic id, may have been about this record.
     boolean mayHaveForgotten(Received record) {
-        return hasLostEntries && record.timestampMs() <= oldestEntryMs;
+        return hasLostEntries && record.timestampMs() <= oldestEntryMs || record.timestampMs() <= earlierTopicMs;
+    }
+
+    /// Notes that a record has a copy, which retention may delete before the next replay.
+    void learn(RecordSet.Member record) {
+        sent.add(record);
+        learned.add(record);
     }
 
     /// Returns sentences about records that may be sent a second time.
@@ -120,10 +139,10 @@ final class ReplayJournal {
             String key = record.key() == null ? "" : new String(record.key(), UTF_8);
             if (oldestEntryMs == Long.MAX_VALUE) checkBeginning(key, record);
             if (key.startsWith(keyPrefix)) {
+                knownSinceMs = Math.min(knownSinceMs, record.timestampMs());
                 apply(key, record, into);
             } else if (key.startsWith(source + "/")) {
-                doubts.add("An earlier topic named " + source + " was replayed. If this one is a copy of it, those"
-                        + " records are sent again.");
+                earlierTopicMs = Math.max(earlierTopicMs, record.timestampMs());
             }
         });
         return Math.max(position, before);
@@ -168,7 +187,12 @@ final class ReplayJournal {
         return ReplayMark.text(source, record.partition(), record.offset());
     }
 
-    void storeSettledClaims(Producer producer) {
+    /// Stores what the targets have shown about earlier replays.
+    void storeFindings(Producer producer) {
+        if (!learned.isEmpty()) createIfMissing();
+        learned.stream().gather(Gatherers.windowFixed(JournalEntry.RECORDS_MAX))
+                .forEach(each -> confirm(producer, newKey(), each));
+        learned.clear();
         settled.forEach((key, entry) -> write(producer, key, entry));
         settled.clear();
     }

@@ -2,12 +2,16 @@ package moldau.replay;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.client.Received;
 import moldau.wire.batch.Header;
 
 /// The header that says which record a replayed one was made from, as `TOPIC/PARTITION/OFFSET`.
 final class ReplayMark {
     static final String NAME = "__replay.source";
+    private static final Pattern TEXT = Pattern.compile("([^/]+)/(\\d{1,9})/(" + Digits.LONG + ")");
 
     private ReplayMark() {}
 
@@ -21,6 +25,13 @@ final class ReplayMark {
         all.removeIf(each -> each.key().equals(NAME));
         all.add(Header.of(NAME, text(source.topic(), source.partition(), source.offset())));
         return all;
+    }
+
+    /// Returns the record of the topic `source` from which this one was copied, or null if it is no such copy.
+    static RecordSet.Member copiedFrom(String source, Received record) {
+        Matcher mark = TEXT.matcher(of(record));
+        return !mark.matches() || !mark.group(1).equals(source) ? null
+                : new RecordSet.Member(record.topic(), Integer.parseInt(mark.group(2)), Long.parseLong(mark.group(3)));
     }
 
     /// Returns an empty string if the record has no mark.

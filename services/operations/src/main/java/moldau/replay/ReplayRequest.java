@@ -28,6 +28,12 @@ public record ReplayRequest(String topic, Map<TopicPartition, Long> from, Map<To
         AGAIN,
         /// Chooses partitions by the hash of the key, wherever the records were before.
         BY_KEY,
+        /// Keeps partition numbers in a topic with as many partitions, wherever its own keys are.
+        KEEP_PARTITIONS,
+        /// Also sends what replaces a newer value, or brings back a deleted key, in a compacted topic.
+        OVERWRITE,
+        /// Also sends dead letters that would have to be compared with an original that cannot be read.
+        UNCHECKED,
         /// Keeps timestamps. Otherwise records get the current time, so that they do not expire at once.
         KEEP_TIME
     }

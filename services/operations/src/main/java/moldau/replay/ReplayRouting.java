@@ -9,8 +9,11 @@ import moldau.client.Event;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.records.key.AmbiguousKey;
 import moldau.records.key.KeyPartitioner;
-import moldau.records.key.PartitionerEvidence;
+import moldau.records.key.KeyPartitioning;
+import moldau.records.key.KeyPartitioning.Basis;
+import moldau.records.key.KeyPlacement;
 import moldau.replay.ReplayRequest.Option;
 import moldau.replay.ReplayTally.Remark;
 
@@ -18,23 +21,25 @@ import moldau.replay.ReplayTally.Remark;
 final class ReplayRouting {
     final ReplayTargets topics;
     final ReplayedCopies copies;
-    /// Sentences about the partitioners that were found, and about those that had to be assumed.
+    final CompactedKeys compacted;
+    /// Sentences about the partitioners that were found.
     final Set<String> notes = new LinkedHashSet<>();
-    final Set<String> warnings = new LinkedHashSet<>();
 
+    private final ClusterAdmin admin;
     private final ReplayRequest request;
     private final OriginalRecords originals;
     private final CommittedOffsets committed;
-    private final PartitionerSurvey survey;
-    private final Map<String, PartitionerEvidence> findings = new HashMap<>();
+    /// One decision for each target, so that records are sent where the preview has shown them.
+    private final Map<String, KeyPartitioning> partitionings = new HashMap<>();
 
     ReplayRouting(ClusterAdmin admin, ReplayRequest request, Replay.Readers readers, LongConsumer memory) {
+        this.admin = admin;
         this.request = request;
         this.topics = new ReplayTargets(admin, request.journal());
-        this.copies = new ReplayedCopies(admin, readers.committed(), topics, request.topic(), memory);
+        this.copies = new ReplayedCopies(admin, readers, topics, request.topic(), memory);
         this.originals = new OriginalRecords(admin, readers.lookups());
         this.committed = new CommittedOffsets(admin, readers.committed(), memory);
-        this.survey = new PartitionerSurvey(admin, readers.committed());
+        this.compacted = new CompactedKeys(admin, readers, topics, request.topic(), memory);
     }
 
     /// Returns null if neither the request nor the record names a topic.
@@ -96,17 +101,22 @@ final class ReplayRouting {
         if (key == null || count == 1) return fits ? origin.partition() : (int) (record.stored().offset() % count);
         if (request.partitioner() != null) return request.partitioner().partition(key, count);
         boolean mayStay = fits && !request.has(Option.BY_KEY);
-        if (mayStay && origin.topic().equals(target)) return origin.partition();
-
-        PartitionerEvidence found = findings.computeIfAbsent(target, survey::of);
-        if (found.doubt() == null) {
-            notes.add("Keys are placed by the partitioner '" + found.partitioner() + "', as in " + target + ".");
-            return found.partitioner().partition(key, count);
+        if (mayStay && (origin.topic().equals(target) || request.has(Option.KEEP_PARTITIONS))) {
+            return origin.partition();
         }
-        warnings.add("The partitioner of " + target + " is unknown, because " + found.doubt() + ". Keys "
-                + (mayStay ? "keep their partition numbers" : "are placed by '" + found.partitioner() + "'")
-                + ", and may end up in two partitions. Name the partitioner (--partitioner).");
-        return mayStay ? origin.partition() : found.partitioner().partition(key, count);
+
+        KeyPartitioning found = partitionings.computeIfAbsent(target,
+                _ -> new KeyPlacement(() -> admin, target, KeyPlacement.Limits.OF_SERVICE).choose(null, count));
+        if (mayStay && found.basis() == Basis.NO_KEYS && found.refusal() == null) return origin.partition();
+        if (found.basis() == Basis.SHOWN) {
+            notes.add("Keys are placed by the partitioner '" + found.partitioner() + "', as in " + target + ".");
+        }
+        try {
+            return found.partition(key, count);
+        } catch (AmbiguousKey e) {
+            throw new ReplayFailure("In " + target + ", " + e.getMessage() + ". Name the partitioner (--partitioner)"
+                    + (fits ? ", or keep the partition numbers (--keep-partitions)." : "."));
+        }
     }
 
     /// Whether the default partitioner of any client would choose this partition today.

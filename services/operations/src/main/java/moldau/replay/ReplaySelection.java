@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.records.key.Compaction;
 import moldau.replay.ReplayRequest.Option;
 import moldau.replay.ReplayTally.Remark;
 
@@ -24,6 +25,7 @@ final class ReplaySelection {
     /// How many recent dead letters are remembered to detect duplicates.
     private static final int RECENT_LETTERS = 20_000;
     private static final int LETTER_HEAP_BYTES = 180;
+    private static final int MEMBER_HEAP_BYTES = 40;
 
     /// Identifies a failed record. The hashes distinguish records that had the same offset before and after their topic
     /// was recreated.
@@ -76,13 +78,21 @@ final class ReplaySelection {
                 || !request.isOfOneRecord() && record.seemsDeadLetter();
         String target = record.letter() != null || takesPlainRecords ? routing.target(record) : null;
         boolean wasSent = target != null && !request.has(Option.AGAIN) && journal.wasSent(record.sentTo(target));
-        if (wasSent) remember(record);
+        if (wasSent) noteSent(record, target);
         if (!isOfGroup(record)) return;
-        if (!wasSent || request.condition() != null) record = routing.completed(record);
+        boolean needsContent = !wasSent || request.condition() != null;
+        consider(needsContent ? routing.completed(record) : record, target, wasSent, check);
+    }
+
+    private void consider(ReplayRecord record, String target, boolean wasSent, Runnable check) {
         if (request.condition() != null && !request.condition().test(record.searchable())) return;
         Remark obstacle = wasSent ? Remark.SENT_BEFORE : obstacle(record, target);
-        if (obstacle == null && isForgotten(record, target, check)) obstacle = Remark.FORGOTTEN;
-        if (obstacle != null) remark(obstacle, stored);
+        if (obstacle == null) obstacle = earlierReplay(record, target, check);
+        if (obstacle == null && !request.has(Option.OVERWRITE)) {
+            obstacle = routing.compacted.obstacle(record, target, () -> routing.firstTimestampMs(record));
+        }
+        if (obstacle == null && !request.has(Option.UNCHECKED)) obstacle = lackOfOriginal(record);
+        if (obstacle != null) remark(obstacle, record.stored());
         else choose(record, target);
     }
 
@@ -98,25 +108,48 @@ final class ReplaySelection {
         if (recent.contains(failed(record))) return Remark.DUPLICATE;
         if (routing.topics.partitions(target) == 0) return Remark.UNKNOWN_TARGET;
         if (record.isLost()) return Remark.LOST;
-        if (record.content().key() == null && routing.topics.isCompacted(target)) return Remark.NO_KEY;
+        if (record.content().key() == null && routing.topics.compaction(target) == Compaction.ON) return Remark.NO_KEY;
         Remark ofCommit = routing.doubtOfCommit(record);
         return ofCommit == Remark.ABORTED || ofCommit == Remark.UNDECIDED ? ofCommit : null;
     }
 
-    /// Whether the record may have been sent, although the journal does not say so any more.
-    private boolean isForgotten(ReplayRecord record, String target, Runnable check) {
-        if (request.has(Option.AGAIN) || !journal.mayHaveForgotten(record.stored())) return false;
+    /// Asks the target whether the record has been sent, if the journal may not know.
+    private Remark earlierReplay(ReplayRecord record, String target, Runnable check) {
+        if (request.has(Option.AGAIN) || !journal.mayNotKnow(record.stored())) return null;
         long storedMs = record.stored().timestampMs();
         long firstMs = routing.firstTimestampMs(record);
         // With --keep-time, a copy has the timestamp of the record that failed.
         long copyMs = firstMs < 0 ? storedMs : Math.min(firstMs, storedMs);
-        return routing.copies.mayExist(record.sentTo(target), copyMs, check);
+        return switch (routing.copies.find(record, target, copyMs, check)) {
+            case NOT_COPIED -> null;
+            // A journal without a trace of a loss is most likely new because this is the first replay.
+            case UNKNOWN -> journal.mayHaveForgotten(record.stored()) ? Remark.FORGOTTEN : null;
+            case COPIED -> {
+                memory.accept(MEMBER_HEAP_BYTES);
+                journal.learn(record.sentTo(target));
+                noteSent(record, target);
+                yield Remark.SENT_BEFORE;
+            }
+        };
+    }
+
+    private Remark lackOfOriginal(ReplayRecord record) {
+        if (routing.doubtOfCommit(record) != null && routing.topics.mayHaveTransactions()) return Remark.UNCHECKED;
+        if (record.mayLackParts()) return Remark.NO_HEADERS;
+        return request.has(Option.KEEP_TIME) && routing.firstTimestampMs(record) < 0 ? Remark.NO_TIME : null;
+    }
+
+    private void noteSent(ReplayRecord record, String target) {
+        remember(record);
+        routing.compacted.noteSent(record, target, () -> routing.firstTimestampMs(record));
     }
 
     private void choose(ReplayRecord record, String target) {
         Received stored = record.stored();
         var partition = new TopicPartition(target, routing.partition(record));
-        remember(record);
+        // Before the compacted targets have been read, the choice is not final.
+        if (routing.compacted.isRead()) noteSent(record, target);
+        else remember(record);
         hasChosenPlainRecord |= record.letter() == null;
         chosen.add(record.sentTo(target));
         counts.merge(partition, 1L, Long::sum);
@@ -126,9 +159,6 @@ final class ReplaySelection {
         if (request.target() == null && record.letter() == null && record.seemsDeadLetter()) {
             remark(Remark.OWN_TOPIC, stored);
         }
-        if (record.mayLackParts()) remark(Remark.NO_HEADERS, stored);
-        if (routing.doubtOfCommit(record) != null) remark(Remark.UNCHECKED, stored);
-        if (request.has(Option.KEEP_TIME) && routing.firstTimestampMs(record) < 0) remark(Remark.NO_TIME, stored);
         if (!routing.isWhereKeyHashes(record, partition)) remark(Remark.KEY_ELSEWHERE, stored);
         if (samples.size() == SAMPLES) return;
         samples.add(new ReplayPlan.Sample(stored.partition(), stored.offset(), partition,

@@ -14,12 +14,10 @@ final class ReplayTally {
         COPY(Kind.NOTE, "Skipped, because they are the copies that an earlier replay wrote"),
         DUPLICATE(Kind.NOTE, "Skipped, because an earlier dead letter is about the same record"),
         ABORTED(Kind.NOTE, "Skipped, because their transaction was aborted"),
-        NO_HEADERS(Kind.NOTE, "Sent without headers, because the dead letter has none and the original cannot be read"),
+        SUPERSEDED(Kind.NOTE, "Skipped, because their key has a newer value in the compacted target, or is deleted"
+                + " there (--overwrite sends them)"),
         KEY_ELSEWHERE(Kind.NOTE, "Sent to their old partition, although their key now hashes to another. If partitions"
                 + " were added, choose partitions by key (--by-key)"),
-        UNCHECKED(Kind.WARNING, "Sent although they may belong to an aborted transaction, because the original is"
-                + " deleted, unavailable or closed to you"),
-        NO_TIME(Kind.WARNING, "Sent with the dead letter's timestamp, because the original cannot be read"),
         OWN_TOPIC(Kind.WARNING, "Appended to their own topic, although they seem to be dead letters. To send them to"
                 + " another, name it (--to)"),
         NO_TARGET(Kind.PROBLEM, "Not sent, because no dead-letter header names their topic. Name a target (--to)"),
@@ -28,8 +26,16 @@ final class ReplayTally {
         LOST(Kind.PROBLEM, "Not sent, because the dead letter has no copy, and the original is deleted, closed to you,"
                 + " or newer than the letter"),
         UNDECIDED(Kind.PROBLEM, "Not sent yet, because a transaction at or before their original is still open"),
-        FORGOTTEN(Kind.PROBLEM, "Not sent, because the journal's oldest entries are deleted, so an earlier replay may"
-                + " have sent them. Choose those that it has not (-o), and add --again"),
+        FORGOTTEN(Kind.PROBLEM, "Not sent, because the journal's oldest entries are deleted or are about an earlier"
+                + " topic, so a replay may have sent them. Choose those that none has (-o), and add --again"),
+        UNCOMPARED(Kind.PROBLEM, "Not sent, because the target is or may be compacted, and does not show whether their"
+                + " key has changed or was deleted since (--overwrite sends them)"),
+        UNCHECKED(Kind.PROBLEM, "Not sent, because the original cannot be read, and may belong to an aborted"
+                + " transaction (--allow-unchecked sends them)"),
+        NO_HEADERS(Kind.PROBLEM, "Not sent, because the original cannot be read, and may have had headers that the dead"
+                + " letter lacks (--allow-unchecked sends them)"),
+        NO_TIME(Kind.PROBLEM, "Not sent, because the original cannot be read, so its timestamp is unknown"
+                + " (--allow-unchecked takes the dead letter's)"),
         NO_KEY(Kind.PROBLEM, "Not sent, because they have no key and the target is compacted"),
         TOO_LARGE(Kind.PROBLEM, "Not sent, because they exceed max.message.bytes or max.request.size");
 

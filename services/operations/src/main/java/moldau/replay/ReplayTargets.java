@@ -7,6 +7,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.records.key.Compaction;
 import moldau.wire.Errors;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.MetadataResponse;
@@ -16,7 +17,9 @@ final class ReplayTargets {
     /// The limit on distinct topics to look up. Their names come from headers, so a producer of dead letters could
     /// invent any number.
     private static final int TOPICS_MAX = 1_000;
-    private static final String CLEANUP = "cleanup.policy";
+    private static final String TRANSACTIONS = "__transaction_state";
+    private static final String TOMBSTONE_MS = "delete.retention.ms";
+    private static final String USUAL_TOMBSTONE_MS = "86400000";
     private static final String BYTES_MAX = "max.message.bytes";
     private static final String USUAL_BYTES_MAX = "1048588";
 
@@ -24,6 +27,9 @@ final class ReplayTargets {
     private final String journal;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<String, Map<String, String>> settings = new HashMap<>();
+    private final Map<String, Compaction> compactions = new HashMap<>();
+    /// Null until it is needed.
+    private Boolean mayHaveTransactions;
 
     ReplayTargets(ClusterAdmin admin, String journal) {
         this.admin = admin;
@@ -53,23 +59,33 @@ final class ReplayTargets {
         return partition != null && partition.partition() < partitions(partition.topic());
     }
 
-    boolean hidesSettings(String topic) {
-        return settings(topic).isEmpty();
+    /// Brokers create the topic of transactions for the first one, so without it nothing was ever aborted.
+    boolean mayHaveTransactions() {
+        try {
+            if (mayHaveTransactions == null) mayHaveTransactions = admin.topics().find(TRANSACTIONS) != null;
+        } catch (Refused _) {
+            mayHaveTransactions = true;
+        }
+        return mayHaveTransactions;
     }
 
-    /// Returns false if the topic [#hidesSettings].
-    boolean isCompacted(String topic) {
-        return settings(topic).getOrDefault(CLEANUP, "").contains("compact");
+    Compaction compaction(String topic) {
+        return compactions.computeIfAbsent(topic, _ -> Compaction.of(admin, topic));
     }
 
-    /// Returns the size of the largest batch that a topic takes, or Kafka's default if it [#hidesSettings].
+    /// Returns how long a topic keeps a tombstone at least, or Kafka's default if its settings are hidden.
+    long tombstoneMs(String topic) {
+        return Long.parseLong(settings(topic).getOrDefault(TOMBSTONE_MS, USUAL_TOMBSTONE_MS).strip());
+    }
+
+    /// Returns the size of the largest batch that a topic takes, or Kafka's default if its settings are hidden.
     int batchBytesMax(String topic) {
         return Integer.parseInt(settings(topic).getOrDefault(BYTES_MAX, USUAL_BYTES_MAX).strip());
     }
 
     private Map<String, String> settings(String topic) {
         return settings.computeIfAbsent(topic, _ -> CarriedSettings.values(admin
-                .configs().ofEach(AdminConfigs.TOPIC, List.of(topic), List.of(CLEANUP, BYTES_MAX))
+                .configs().ofEach(AdminConfigs.TOPIC, List.of(topic), List.of(TOMBSTONE_MS, BYTES_MAX))
                 .getOrDefault(topic, List.of())));
     }
 }

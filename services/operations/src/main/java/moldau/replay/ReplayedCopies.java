@@ -5,27 +5,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import moldau.base.Digits;
+import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.stored.TimeLookup;
+import moldau.records.key.Compaction;
+import moldau.records.key.Fingerprint;
 import moldau.wire.Errors;
 
-/// Searches target topics for the copies that earlier replays have written, when the journal has forgotten them.
+/// Searches target topics for the copies that earlier replays have written, when the journal may not know of them.
 final class ReplayedCopies {
     /// The clocks of a record's producer and of the replay that copied it may differ by this much.
     private static final long CLOCK_SKEW_MS = Duration.ofHours(1).toMillis();
-    private static final Pattern PLACE = Pattern.compile("(\\d{1,9})/(" + Digits.LONG + ")");
+    private static final int COPY_HEAP_BYTES = 140;
+
+    enum Finding { COPIED, NOT_COPIED, UNKNOWN }
+
+    /// The content counts too, because a recreated topic has other records at the same offsets.
+    private record Copy(RecordSet.Member source, long key, long value) {
+        Copy(RecordSet.Member source, Received content) {
+            this(source, Fingerprint.of(content.key()), Fingerprint.of(content.value()));
+        }
+    }
 
     private final ClusterAdmin admin;
     private final RangeReader reader;
+    private final RangeReader uncommitted;
     private final ReplayTargets topics;
     private final String source;
-    private final RecordSet found;
+    private final LongConsumer memory;
+    /// The latest timestamp of each copy.
+    private final Map<Copy, Long> found = new HashMap<>();
     private final Map<String, Search> searches = new HashMap<>();
 
     /// What is known of one target.
@@ -38,36 +50,44 @@ final class ReplayedCopies {
         private final Map<TopicPartition, Long> readFrom = new HashMap<>();
     }
 
-    ReplayedCopies(ClusterAdmin admin, RangeReader reader, ReplayTargets topics, String source, LongConsumer memory) {
+    ReplayedCopies(
+            ClusterAdmin admin, Replay.Readers readers, ReplayTargets topics, String source, LongConsumer memory) {
         this.admin = admin;
-        this.reader = reader;
+        this.reader = readers.committed();
+        this.uncommitted = readers.lookups();
         this.topics = topics;
         this.source = source;
-        this.found = new RecordSet(memory);
+        this.memory = memory;
     }
 
-    /// Returns false only if the record's target would still have a copy of it, and has none.
-    ///
     /// @param timeMs the earliest timestamp that a copy can have
     /// @param check runs for each record that is read, and may throw
-    boolean mayExist(RecordSet.Member record, long timeMs, Runnable check) {
-        if (topics.isCompacted(record.target())) return true;
-        Search search = searches.computeIfAbsent(record.target(), this::begin);
-        if (timeMs <= search.keptSinceMs) return true;
+    Finding find(ReplayRecord record, String target, long timeMs, Runnable check) {
+        Search search = searches.computeIfAbsent(target, this::begin);
         // The search goes further back than this record needs, so that slightly older ones need no further lookup.
-        if (timeMs - CLOCK_SKEW_MS < search.fromMs) extend(record.target(), search, timeMs - 2 * CLOCK_SKEW_MS, check);
-        return timeMs <= search.keptSinceMs || found.contains(record);
+        if (timeMs - CLOCK_SKEW_MS < search.fromMs) extend(search, timeMs - 2 * CLOCK_SKEW_MS, check);
+        Long copiedMs = found.get(new Copy(record.sentTo(target), record.content()));
+        // A copy from before the record is that of its twin in an earlier topic, unless a clock was wrong.
+        if (copiedMs != null) return copiedMs >= timeMs ? Finding.COPIED : Finding.UNKNOWN;
+        boolean mayBeGone = timeMs <= search.keptSinceMs || topics.compaction(target) == Compaction.ON;
+        return mayBeGone ? Finding.UNKNOWN : Finding.NOT_COPIED;
     }
 
     private Search begin(String target) {
         var search = new Search();
         AdminOffsets offsets = admin.offsets();
         List<TopicPartition> partitions = admin.topics().partitions(target);
-        search.readFrom.putAll(offsets.at(partitions, AdminOffsets.LATEST));
+        Map<TopicPartition, Long> ends = offsets.at(partitions, AdminOffsets.LATEST);
+        search.readFrom.putAll(reader.consumer().endOffsets(partitions));
+        // An open transaction hides the records behind it from the other reader.
+        unlessClosed(search, () -> search.readFrom.forEach(
+                (each, stable) -> uncommitted.read(each, stable, ends.get(each), () -> false, this::note)));
+        search.readFrom.values().removeIf(end -> end == 0);
         unlessClosed(search, () -> offsets.at(partitions, AdminOffsets.EARLIEST).forEach((each, start) -> {
             if (start == 0) return;
             long[] oldestMs = {Long.MAX_VALUE};
-            reader.read(each, start, search.readFrom.get(each), () -> oldestMs[0] < Long.MAX_VALUE, record -> {
+            long end = search.readFrom.getOrDefault(each, start);
+            reader.read(each, start, end, () -> oldestMs[0] < Long.MAX_VALUE, record -> {
                 if (oldestMs[0] == Long.MAX_VALUE) oldestMs[0] = record.timestampMs();
             });
             search.keptSinceMs = Math.max(search.keptSinceMs, oldestMs[0]);
@@ -75,26 +95,27 @@ final class ReplayedCopies {
         return search;
     }
 
-    private void extend(String target, Search search, long fromMs, Runnable check) {
+    private void extend(Search search, long fromMs, Runnable check) {
         search.fromMs = fromMs;
         List<TopicPartition> partitions = List.copyOf(search.readFrom.keySet());
-        Map<TopicPartition, Long> firsts = TimeLookup.firstOffsets(admin, partitions, Math.max(0, fromMs));
-        unlessClosed(search, () -> partitions.forEach(each -> {
-            long first = firsts.getOrDefault(each, 0L);
-            if (first < 0) return;
-            reader.read(each, first, search.readFrom.get(each), () -> false, copy -> {
+        if (partitions.isEmpty()) return;
+        unlessClosed(search, () -> {
+            Map<TopicPartition, Long> firsts = TimeLookup.firstOffsets(admin, partitions, Math.max(0, fromMs));
+            List<RangeReader.Range> ranges = partitions.stream()
+                    .map(each -> new RangeReader.Range(each, firsts.getOrDefault(each, 0L), search.readFrom.get(each)))
+                    .filter(each -> each.from() >= 0 && each.from() < each.before()).toList();
+            reader.read(ranges, () -> false, record -> {
                 check.run();
-                note(target, ReplayMark.of(copy));
+                note(record);
             });
-            search.readFrom.merge(each, first, Math::min);
-        }));
+            ranges.forEach(each -> search.readFrom.put(each.partition(), each.from()));
+        });
     }
 
-    private void note(String target, String mark) {
-        if (!mark.startsWith(source + "/")) return;
-        Matcher place = PLACE.matcher(mark.substring(source.length() + 1));
-        if (!place.matches()) return;
-        found.add(new RecordSet.Member(target, Integer.parseInt(place.group(1)), Long.parseLong(place.group(2))));
+    private void note(Received record) {
+        if (!(ReplayMark.copiedFrom(source, record) instanceof RecordSet.Member from)) return;
+        memory.accept(COPY_HEAP_BYTES);
+        found.merge(new Copy(from, record), record.timestampMs(), Math::max);
     }
 
     /// A target that the user may not read can have any copy.

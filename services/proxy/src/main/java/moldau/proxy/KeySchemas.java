@@ -3,7 +3,6 @@ package moldau.proxy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import moldau.records.key.KeyForm;
 import moldau.wire.batch.SchemaMark;
 
@@ -13,20 +12,18 @@ final class KeySchemas {
     private static final long TRUST_NANOS = Duration.ofMinutes(1).toNanos();
     private static final int TOPICS_MAX = 100;
 
-    /// @param schema null if the keys are text
-    /// @param doubt null unless the form is presumed
-    private record Choice(RegisteredSchema schema, String doubt, long atNanos) {
-        Choice(RegisteredSchema schema, String doubt) {
-            this(schema, doubt, System.nanoTime());
-        }
+    /// @param serializes as for [KeyForm#of]
+    private record Writer(String topic, boolean serializes) {}
 
+    /// @param schema null unless the keys are serialized
+    private record Choice(KeyForm form, RegisteredSchema schema, long atNanos) {
         boolean isStale() {
             return System.nanoTime() - atNanos >= TRUST_NANOS;
         }
     }
 
     private final ProxyCaller caller;
-    private final Map<String, Choice> choices = new ConcurrentHashMap<>();
+    private final Map<Writer, Choice> choices = new ConcurrentHashMap<>();
 
     KeySchemas(ProxyCaller caller) {
         this.caller = caller;
@@ -35,32 +32,35 @@ final class KeySchemas {
     /// Only a topic that has the subject `TOPIC-key` is read.
     ///
     /// @return null if keys are stored as text
-    RegisteredSchema of(String topic, Consumer<String> notices) {
+    RegisteredSchema of(String topic, boolean serializes) {
         RegisteredSchema latest = caller.latestSchema(SchemaMark.KEY.subject(topic));
         if (latest == null) return null;
-        Choice known = choices.get(topic);
-        Choice choice = known == null || known.isStale() ? renew(topic, latest) : known;
-        if (choice.doubt != null) notices.accept(choice.doubt);
-        return choice.schema;
+        var writer = new Writer(topic, serializes);
+        Choice known = choices.get(writer);
+        Choice choice = known == null || known.isStale() ? renew(writer, latest) : known;
+        if (!(choice.form instanceof KeyForm.Ambiguous(String schema, String why))) return choice.schema;
+        throw new ProxyError(ProxyError.INVALID, why + "; add key_schema=" + schema + " to the query of a JSON body, or"
+                + " key_schema=none for text");
     }
 
     /// One request at a time reads, because no request is charged for the fetched batches.
-    private synchronized Choice renew(String topic, RegisteredSchema latest) {
-        Choice known = choices.get(topic);
+    private synchronized Choice renew(Writer writer, RegisteredSchema latest) {
+        Choice known = choices.get(writer);
         if (known != null && !known.isStale()) return known;
-        String subject = SchemaMark.KEY.subject(topic);
-        String remedy = "; add key_schema=none or key_schema=" + subject + " to the query";
-        Choice choice = switch (KeyForm.of(caller.admin(), caller.schemas(), topic)) {
-            case KeyForm.Text _ -> new Choice(null, null);
-            case KeyForm.AsStored(int id) -> new Choice(RegisteredSchema.ofId(caller.schemas(), id, subject), null);
-            case KeyForm.First _ -> new Choice(latest, null);
-            case KeyForm.Presumed _, KeyForm.Unknown _ when known != null -> new Choice(known.schema, known.doubt);
-            case KeyForm.Presumed _ -> new Choice(latest, KeyForm.presumption(topic) + remedy);
-            case KeyForm.Unknown _ -> new Choice(null, KeyForm.doubt(topic) + remedy);
+        String subject = SchemaMark.KEY.subject(writer.topic);
+        KeyForm form = KeyForm.of(caller.keyReader(writer.topic), caller::schemas, writer.topic, writer.serializes);
+        long now = System.nanoTime();
+        Choice choice = switch (form) {
+            case KeyForm.Serialized(String schema) -> new Choice(form, schema.equals(subject) ? latest
+                    : RegisteredSchema.ofId(caller.schemas(), Integer.parseInt(schema), subject), now);
+            // A writer that can no longer see the keys goes on as it has begun.
+            case KeyForm.Ambiguous _ when known != null && writer.serializes ->
+                    new Choice(known.form, known.schema, now);
+            case KeyForm.Ambiguous _, KeyForm.Text _ -> new Choice(form, null, now);
         };
         if (choices.size() >= TOPICS_MAX) choices.values().removeIf(Choice::isStale);
         if (choices.size() >= TOPICS_MAX) choices.clear();
-        choices.put(topic, choice);
+        choices.put(writer, choice);
         return choice;
     }
 }

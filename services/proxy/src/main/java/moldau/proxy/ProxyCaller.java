@@ -37,6 +37,7 @@ final class ProxyCaller implements Logins.Clients {
     private final CallerClients cluster;
     private final Function<String, CallerClients> atAddress;
     private final Map<String, Latest> latest = new ConcurrentHashMap<>();
+    private final Map<String, TopicLimits> limits = new ConcurrentHashMap<>();
     private final KeySchemas keySchemas = new KeySchemas(this);
     /// By topic, the one that was used longest ago first.
     private final SequencedMap<String, KeyPlacement> placements = new LinkedHashMap<>(16, 0.75f, true);
@@ -69,6 +70,21 @@ final class ProxyCaller implements Logins.Clients {
         return cluster.admin();
     }
 
+    /// As [CallerClients#keyReader].
+    ClusterAdmin keyReader(String topic) {
+        return cluster.keyReader(topic);
+    }
+
+    /// The topic's limits as they were at most a minute ago.
+    TopicLimits limits(String topic, boolean isRenewed) {
+        TopicLimits known = limits.get(topic);
+        if (known != null && !isRenewed && !known.isStale()) return known;
+        if (limits.size() >= PLACEMENTS_MAX) limits.clear();
+        known = TopicLimits.of(cluster, topic);
+        limits.put(topic, known);
+        return known;
+    }
+
     RegistryClient schemas() {
         return cluster.schemas();
     }
@@ -96,7 +112,7 @@ final class ProxyCaller implements Logins.Clients {
     synchronized KeyPlacement placement(String topic) {
         if (placements.size() > PLACEMENTS_MAX) placements.pollFirstEntry();
         return placements.computeIfAbsent(
-                topic, _ -> new KeyPlacement(this::admin, topic, KeyPlacement.Limits.OF_SERVICE));
+                topic, _ -> new KeyPlacement(() -> keyReader(topic), topic, KeyPlacement.Limits.OF_SERVICE));
     }
 
     synchronized Producer producer() {

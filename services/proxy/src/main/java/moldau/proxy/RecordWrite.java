@@ -14,6 +14,7 @@ import moldau.client.Receipt;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.records.key.AmbiguousKey;
 import moldau.records.key.KeyPartitioner;
 import moldau.records.key.PlacedRecords;
 import moldau.wire.batch.Header;
@@ -91,6 +92,13 @@ final class RecordWrite {
         return headers;
     }
 
+    /// Refuses the request if the topic would refuse one of its records after it has taken others.
+    void check() {
+        if (events.size() == 1 || call.caller().limits(call.topic(), false).misfit(events) == null) return;
+        // Somebody may just have raised the limit.
+        if (call.caller().limits(call.topic(), true).misfit(events) instanceof ProxyError misfit) throw misfit;
+    }
+
     /// Sends the records in their order, and waits until each is written or has failed.
     List<Result> send() throws InterruptedException {
         List<Event> unplaced = List.copyOf(events);
@@ -99,6 +107,9 @@ final class RecordWrite {
         try {
             placed = PlacedRecords.of(
                     unplaced, call.caller().placement(call.topic()), partitioner, producer.partitions(call.topic()));
+        } catch (AmbiguousKey e) {
+            return Collections.nCopies(unplaced.size(), Result.failed(new ProxyError(ProxyError.INVALID,
+                    e.getMessage() + "; add partitioner=java, librdkafka or sarama to the query")));
         } catch (Refused | Unreachable e) {
             ProxyError failure = Objects.requireNonNullElseGet(ProxyError.of(e), () -> new ProxyError(500, "" + e));
             return Collections.nCopies(unplaced.size(), Result.failed(failure.at("the record was not sent")));

@@ -56,16 +56,19 @@ final class TopicProduce {
                     || !call.http().query("key_schema", "none").equals("none")) {
                 throw new ProxyError(ProxyError.WRONG_MEDIA_TYPE, "key_field, key_schema and schema need a JSON body");
             }
+            if (key != null) plainKeySchema(call, false);
             write.add(partition, Event.NOW, key, body, List.of());
         } else {
             RegisteredSchema schema = plainSchema(call);
-            RegisteredSchema ofKeys = key == null && keyField == null ? null : plainKeySchema(call);
+            RegisteredSchema ofKeys = key == null && keyField == null ? null
+                    : plainKeySchema(call, !call.http().query("schema", "").equals("none"));
             byte[] sharedKey = keyField == null ? plainKey(call, key, ofKeys) : null;
             eachValue(call, BodyText.asUtf8(body, call.charset()), value -> write.add(partition, Event.NOW,
                     keyField == null ? sharedKey : plainKey(call, keyIn(value, keyField), ofKeys),
                     plainValue(call, value, schema), List.of()));
             if (write.size() == 0) throw new ProxyError(ProxyError.INVALID, "the body has no JSON value");
         }
+        write.check();
         List<Result> results = write.send();
         reply(call, results, firstFailure(results), null, null);
     }
@@ -130,12 +133,12 @@ final class TopicProduce {
         return RegisteredSchema.ofVersion(call.caller().schemas(), wanted.substring(0, at), wanted.substring(at + 1));
     }
 
+    /// @param serializes false if the request applies no schema, and so is refused if the topic's keys have one
     /// @return null if keys are stored as text
-    private static RegisteredSchema plainKeySchema(ProxyCall call) {
+    private static RegisteredSchema plainKeySchema(ProxyCall call, boolean serializes) {
         String wanted = call.http().query("key_schema", null);
         if (wanted != null) return named(call, wanted, call.topic() + "-key");
-        if (call.http().query("schema", "").equals("none")) return null;
-        return call.caller().keySchemas().of(call.topic(), call.http()::notice);
+        return call.caller().keySchemas().of(call.topic(), serializes);
     }
 
     /// @param text JSON, unless the schema is that of a string
@@ -184,6 +187,7 @@ final class TopicProduce {
             }
         });
         if (write.size() == 0) throw new ProxyError(ProxyError.INVALID, "the array records is empty");
+        write.check();
         List<Result> results = write.send();
         ProxyError failure = firstFailure(results);
         boolean isAsync = call.http().query("async", "").equals("true");

@@ -564,9 +564,10 @@ class DataCommandsTest extends CommandsOnNode {
         String stored = read("tickets", "-n", "1", "-f", "%k{hex}");
         ok(stored + " {\"note\":\"a\"}\n", "produce", "tickets", "--encode", "-f", "%k{hex} %v\\n");
         Said asText = say("{\"note\":\"a\"}", "produce", "tickets", "--schema", "tickets-value", "-k", "t1");
+        ok("{\"note\":\"a\"}", "produce", "tickets", "--encode", "--key-schema", "none", "-k", "t1");
 
         assertEquals((stored + "\n").repeat(4) + "7431\n", read("tickets", "-f", "%k{hex}\\n"));
-        assertTrue(asText.err().contains("keys are sent as text"), asText.err());
+        assertTrue(asText.exit() == Exit.FAILED && asText.err().contains("--key-schema"), asText.err());
     }
 
     @Test

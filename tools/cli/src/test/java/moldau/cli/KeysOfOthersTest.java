@@ -74,19 +74,71 @@ class KeysOfOthersTest {
     }
 
     @Test
-    void withoutEvidenceKeysGoWhereKafkaPutsThemAndOnlyADoubtIsTold() {
-        create("fresh");
+    void aFewKeysKeepTheirPartitions() throws Exception {
+        say("", "topic", "create", "flags", "-p", "" + PARTITIONS, "--compact");
+        fill("flags", KeyPartitioner.LIBRDKAFKA, 2);
         create("sparse");
-        say("0 k1 v\n1 k1 v\n", "produce", "sparse", "-f", "%p %k %v\\n");
+        say("0 k0 v\n0 k1 v\n5 k2 v\n5 k3 v\n", "produce", "sparse", "-f", "%p %k %v\\n");
 
-        Said fresh = say(keys(60, "v"), "produce", "fresh", "-f", "%k %v\\n");
-        Said again = say(keys(60, "v"), "produce", "fresh", "-f", "%k %v\\n");
-        Said sparse = say("v", "produce", "sparse", "-k", "other");
+        for (String topic : List.of("flags", "sparse")) {
+            List<String> before = places(topic);
+            say(keys(2, "new"), "produce", topic, "-f", "%k %v\\n");
+            assertEquals(200, post(proxy + "/topics/" + topic + "?key=k0", "1").statusCode());
+            post(console + "/api/topics/" + topic + "/records", "{\"key\":\"k1\",\"value\":\"x\"}");
 
-        assertEquals("", fresh.err() + again.err());
-        assertEquals(List.of(), misplaced("fresh", KeyPartitioner.JAVA));
-        assertTrue(sparse.err().contains("may end up in two partitions"), sparse.err());
-        assertFalse(misplaced("sparse", KeyPartitioner.JAVA).contains("other"));
+            assertEquals(before, places(topic));
+        }
+    }
+
+    @Test
+    void everyWriterRefusesAValueForACompactedTopicThatNoHashExplains() throws Exception {
+        say("", "topic", "create", "custom", "-p", "" + PARTITIONS, "--compact");
+        say(keys(12, "v"), "produce", "custom", "-f", "%k %v\\n", "-p", "5");
+        say("", "topic", "create", "source", "-p", "1");
+        say("v", "produce", "source", "-k", "k1");
+
+        refuses("--partitioner", "v", "produce", "custom", "-k", "k1");
+        refuses("--partitioner", "id,n\nk1,1\n", "produce", "custom", "--csv", "--key-column", "id");
+        refuses("--partitioner", "", "replay", "source", "--to", "custom", "--yes");
+        var posted = post(proxy + "/topics/custom?key=k1", "1");
+        var sent = post(console + "/api/topics/custom/records", "{\"key\":\"k1\",\"value\":\"x\"}");
+
+        assertEquals(List.of(422, 400), List.of(posted.statusCode(), sent.statusCode()));
+        assertTrue(posted.body().contains("partitioner") && sent.body().contains("partitioner"), posted.body());
+        assertEquals(12, read("custom", "%o\\n").size());
+        say("\n", "produce", "custom", "-k", "k1", "--tombstone");
+        assertFalse(alive("custom").contains("k1"));
+    }
+
+    @Test
+    void anEmptiedTopicTakesKeysUnlessItIsCompacted() {
+        for (String policy : List.of("delete", "compact,delete")) {
+            String topic = "expired-" + policy.length();
+            say("", "topic", "create", topic, "-p", "3", "-c", "cleanup.policy=" + policy);
+            assertEquals("", say(keys(9, "v"), "produce", topic, "-f", "%k %v\\n").err());
+            say("", "topic", "trim", topic, "--before", "end", "--yes");
+
+            if (policy.equals("delete")) assertEquals("", say("v", "produce", topic, "-k", "k1").err());
+            else refuses("--partitioner", "v", "produce", topic, "-k", "k1");
+        }
+    }
+
+    @Test
+    void exportedRecordsKeepTheirPartitionsOrAreRefused() {
+        for (String each : List.of("exported", "from-csv", "of-java")) create(each);
+        fill("exported", KeyPartitioner.LIBRDKAFKA, 20);
+        fill("of-java", KeyPartitioner.JAVA, 20);
+        String json = say("", "consume", "exported", "--from-beginning", "--exit", "-o", "json").out();
+
+        say(say("", "consume", "exported", "--from-beginning", "--exit", "-o", "csv").out(),
+                "produce", "from-csv", "--csv");
+        refuses("--keep-partitions", json, "produce", "of-java", "--json");
+        say(json, "produce", "of-java", "--json", "--partitioner", "java");
+
+        assertEquals(places("exported"), places("from-csv"));
+        assertEquals(List.of(), misplaced("of-java", KeyPartitioner.JAVA));
+        say(json, "produce", "of-java", "--json", "--keep-partitions");
+        assertTrue(places("of-java").containsAll(places("exported")));
     }
 
     @Test
@@ -135,38 +187,50 @@ class KeysOfOthersTest {
     }
 
     @Test
-    void writersOfSerializedRecordsGoOnWithANoticeOnceTheirKeysHaveExpired() throws Exception {
-        say("", "topic", "create", "quiet", "-p", "1");
-        for (String part : List.of("key", "value")) say("\"string\"", "schema", "add", "quiet-" + part, "-");
-        say("v", "produce", "quiet", "-k", "ann", "--encode");
-        List<String> before = read("quiet", "%k{hex}\\n");
-        say("", "topic", "trim", "quiet", "--before", "1", "--yes");
+    void aWriterOfTextIsRefusedWhereKeysAreSerialized() throws Exception {
+        say("", "topic", "create", "typed", "-p", "1");
+        for (String part : List.of("key", "value")) say("\"string\"", "schema", "add", "typed-" + part, "-");
+        say("v", "produce", "typed", "-k", "ann", "--encode");
 
-        Said sent = say("v", "produce", "quiet", "-k", "ann", "--encode");
-        assertEquals(before, read("quiet", "%k{hex}\\n"));
-        say("", "topic", "trim", "quiet", "--before", "2", "--yes");
-        var posted = post(proxy + "/topics/quiet?key=ann", "\"v\"");
+        refuses("--key-schema", "\n", "produce", "typed", "-k", "ann", "--tombstone");
+        assertEquals(422, post(proxy + "/topics/typed?key=ann&schema=none", "null").statusCode());
+        post(proxy + "/topics/typed?key=ann", "\"v\"");
+        post(console + "/api/topics/typed/records", "{\"key\":\"ann\",\"value\":null}");
+        say("v", "produce", "typed", "-k", "ann", "--key-schema", "none");
 
-        assertEquals(before, read("quiet", "%k{hex}\\n"));
-        for (String said : List.of(sent.err(), notice(posted))) assertTrue(said.contains("no recent key"), said);
+        assertEquals(List.of("9", "9", "9", "3"), read("typed", "%K\\n"));
     }
 
     @Test
-    void theProxyKeepsExpiredKeysAsTextIfValuesHaveNoSubject() throws Exception {
+    void everyWriterAsksForTheFormOfKeysThatHaveExpired() throws Exception {
         say("", "topic", "create", "emptied", "-p", "1");
-        say("\"string\"", "schema", "add", "emptied-key", "-");
+        for (String part : List.of("key", "value")) say("\"string\"", "schema", "add", "emptied-" + part, "-");
         say("v", "produce", "emptied", "-k", "ann");
         say("", "topic", "trim", "emptied", "--before", "1", "--yes");
 
+        refuses("--key-schema", "v", "produce", "emptied", "-k", "ann", "--encode");
         var posted = post(proxy + "/topics/emptied?key=ann", "\"v\"");
+        var sent = post(console + "/api/topics/emptied/records", "{\"key\":\"ann\",\"value\":\"x\"}");
+        assertEquals(List.of(422, 400), List.of(posted.statusCode(), sent.statusCode()));
+        assertTrue(posted.body().contains("key_schema=none"), posted.body());
 
-        assertTrue(notice(posted).contains("keys are sent as text"), notice(posted));
-        assertEquals(List.of("ann"), read("emptied", "%k\\n"));
-
+        say("v", "produce", "emptied", "-k", "ann", "--schema", "emptied-value");
         post(proxy + "/topics/emptied?key=ann&key_schema=none", "\"v\"");
         post(proxy + "/topics/emptied?key=ann&key_schema=emptied-key", "\"v\"");
 
         assertEquals(List.of("3", "3", "9"), read("emptied", "%K\\n"));
+    }
+
+    @Test
+    void theProxyWritesNothingOfARequestWithARecordThatTheTopicWouldRefuse() throws Exception {
+        say("", "topic", "create", "strict", "-p", "1", "--compact", "-c", "max.message.bytes=1000");
+
+        assertEquals(422, post(proxy + "/topics/strict", "1\n2").statusCode());
+        assertEquals(413, post(proxy + "/topics/strict?key=k", "1\n" + "2".repeat(999)).statusCode());
+        assertEquals(List.of(), read("strict", "%o\\n"));
+
+        say("", "topic", "alter", "strict", "-c", "max.message.bytes=2000");
+        assertEquals(200, post(proxy + "/topics/strict?key=k", "1\n" + "2".repeat(999)).statusCode());
     }
 
     @Test
@@ -200,6 +264,10 @@ class KeysOfOthersTest {
                 .map(it -> it[0]).toList();
     }
 
+    private static List<String> places(String topic) {
+        return read(topic, "%k %p\\n").stream().distinct().sorted().toList();
+    }
+
     /// The keys that compaction would leave in any partition.
     private static Set<String> alive(String topic) {
         var sizes = new HashMap<List<String>, String>();
@@ -217,8 +285,17 @@ class KeysOfOthersTest {
         return Stream.concat(Stream.of(words), Stream.of("-b", server.bootstrapServers())).toList();
     }
 
+    private static Said run(String input, String... words) {
+        return Said.of(input, words(words), Map.of("XDG_STATE_HOME", directory.resolve("state").toString()));
+    }
+
+    private static void refuses(String option, String input, String... words) {
+        Said said = run(input, words);
+        assertTrue(said.exit() == Exit.FAILED && said.err().contains(option), said.toString());
+    }
+
     private static Said say(String input, String... words) {
-        Said said = Said.of(input, words(words), Map.of("XDG_STATE_HOME", directory.resolve("state").toString()));
+        Said said = run(input, words);
         assertEquals(Exit.OK, said.exit(), said.toString());
         return said;
     }

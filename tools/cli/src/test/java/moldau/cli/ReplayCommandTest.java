@@ -2,7 +2,6 @@ package moldau.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -76,16 +75,17 @@ class ReplayCommandTest extends CommandsOnNode {
     void deadLettersGoBackToTheirPartitionWithTheirOwnHeadersOnce() {
         create("back");
         Event first = letter(QUEUE, "back", 0, "a", Header.of("trace", "1"));
+        ok("a\nb\n", "produce", "back", "-p", "2", "-k", "k");
         write(first, first, letter("__streams.errors.", "back", 1, "b", Header.of("trace", "2")));
         assertTrue(ok("", "replay", "dlq.back", "--dry-run").contains("Other groups will see"));
         fails("--yes", "replay", "dlq.back");
-        assertEquals("", read("back"));
+        assertEquals("a\nb\n", read("back"));
         replay(2, "dlq.back");
         assertEquals("2 k a trace=1,__replay.source=dlq.back/0/0\n2 k b trace=2,__replay.source=dlq.back/0/2\n",
-                read("back", "-f", "%p %k %v %h\\n"));
+                read("back", "-f", "%p %k %v %h\\n").replaceFirst("2 k a \n2 k b \n", ""));
         ok("", "topic", "trim", "back", "--before", "end", "--yes");
         replay(0, "dlq.back");
-        replay(1, "dlq.back", "--again", "--group", "g1");
+        replay(1, "dlq.back", "--again", "--group", "g1", "--allow-unchecked");
         assertEquals("b\n", read("back"));
     }
 
@@ -125,7 +125,8 @@ class ReplayCommandTest extends CommandsOnNode {
         for (String each : read("wide", "-f", "%k%p\\n").lines().toList()) {
             assertEquals("" + Murmur2.partition(bytes(each.substring(0, 1)), 5), each.substring(1));
         }
-        assertTrue(say(read("narrow", "-o", "json"), "produce", "wide", "--json").err().contains("partition by key"));
+        Said piped = say(read("narrow", "-o", "json"), "produce", "wide", "--json");
+        assertTrue(piped.exit() == Exit.FAILED && piped.err().contains("partition by key"), piped.toString());
     }
 
     @Test
@@ -150,11 +151,10 @@ class ReplayCommandTest extends CommandsOnNode {
     }
 
     @Test
-    void aPartitionerThatCannotBeFoundIsAskedFor() {
+    void aNamedPartitionerPlacesTheFirstKeys() {
         fill("lone", "1\n", "-k", "123456789");
         ok("", "topic", "create", "empty", "-p", "7");
-        assertTrue(ok("", "replay", "lone", "--to", "empty", "--dry-run").contains("partitioner of empty is unknown"));
-        assertFalse(replay(1, "lone", "--to", "empty", "--partitioner", "librdkafka").contains("unknown"));
+        replay(1, "lone", "--to", "empty", "--partitioner", "librdkafka");
         // These are the published check values of CRC-32 and FNV-1a.
         assertEquals(0xCBF43926L % 7 + "\n", read("empty", "-f", "%p\n"));
         assertEquals(-(0xbf9cf968 % 1_000), KeyPartitioner.SARAMA.partition(bytes("foobar"), 1_000));
@@ -184,7 +184,8 @@ class ReplayCommandTest extends CommandsOnNode {
         assertTrue(replay(1, "dlq.paid").contains("transaction was aborted: 1 record"));
         assertEquals("committed\nopen\n".repeat(2), read("paid", "--committed"));
         ok("", "topic", "trim", "paid", "--before", "end", "--yes");
-        assertTrue(ok("", "replay", "dlq.paid", "--dry-run").contains("may belong to an aborted transaction"));
+        fails("may belong to an aborted transaction", "replay", "dlq.paid", "--yes");
+        replay(1, "dlq.paid", "--allow-unchecked");
     }
 
     @Test
@@ -195,7 +196,7 @@ class ReplayCommandTest extends CommandsOnNode {
         ok("", "topic", "create", "by-hand", "--retention", "7d");
         assertTrue(replay(1, "noted", "--to", "sink", "--journal", "by-hand").contains("retention of by-hand"));
         ok("", "topic", "trim", "by-hand", "--before", "end", "--yes");
-        fails("oldest entries are deleted", "replay", "noted", "--to", "sink", "--journal", "by-hand", "--yes");
+        replay(0, "noted", "--to", "sink", "--journal", "by-hand");
         assertEquals(11, read("sink").lines().count());
         replay(1, "noted", "--to", "sink", "--journal", "by-hand", "--again");
         ok("b\n", "produce", "noted");
@@ -210,7 +211,7 @@ class ReplayCommandTest extends CommandsOnNode {
         replay(1, "early", "-p", "0", "-o", "0", "--to", "kept", "--journal", "short-lived");
         ok("", "topic", "trim", "short-lived", "--before", "end", "--yes");
 
-        fails("oldest entries are deleted", "replay", "early", "--to", "kept", "--journal", "short-lived", "--yes");
+        replay(1, "early", "--to", "kept", "--journal", "short-lived");
         assertEquals("a\nb\n", read("kept"));
 
         ok("", "topic", "trim", "short-lived", "--before", "end", "--yes");
@@ -308,6 +309,68 @@ class ReplayCommandTest extends CommandsOnNode {
         assertTrue(ok("", "topic", "create", "twice", "--if-not-exists").contains("already exists"));
         ok("", "topic", "delete", "twice", "--yes");
         fill("twice", "b\n");
-        assertTrue(replay(1, "twice", "-o", "0").contains("An earlier topic"));
+        replay(1, "twice", "-o", "0");
+    }
+
+    @Test
+    void nothingIsSentTwiceAfterTheJournalOrTheTopicsIdIsLost() {
+        fill("moved", "a\nb\n");
+        fill("arrived", "");
+        String[] words = {"moved", "--to", "arrived", "--journal", "lost"};
+        replay(2, words);
+        String lines = read("moved", "-o", "json");
+
+        ok("", "topic", "delete", "moved", "--yes");
+        fill("moved", lines, "--json");
+        replay(0, words);
+        ok("", "topic", "delete", "lost", "--yes");
+        ok("c\n", "produce", "moved");
+        replay(1, words);
+        assertEquals("a\nb\nc\n", read("arrived"));
+
+        ok("", "topic", "trim", "arrived", "--before", "end", "--yes");
+        replay(0, words);
+    }
+
+    @Test
+    void aLetterThatMayLackItsHeadersIsHeldBack() {
+        create("headless");
+        write(letter(QUEUE, "headless", 0, "a"));
+
+        fails("--allow-unchecked", "replay", "dlq.headless", "--yes");
+        replay(1, "dlq.headless", "--allow-unchecked");
+    }
+
+    @Test
+    void onlyTheCurrentValueOfAKeyGoesBackIntoItsCompactedTopic() {
+        ok("", "topic", "create", "homes", "-p", "1", "-c", "cleanup.policy=compact,delete");
+        fill("dlq.homes", "");
+        List<String> failed = List.of("gone old", "ann old", "ann new", "bob old", "cy only");
+        ok(String.join("\n", failed) + "\nbob \n", "produce", "homes", "-f", "%k %v\\n", "--tombstone");
+        ok("", "topic", "trim", "homes", "--before", "1", "--yes");
+        for (int offset : List.of(2, 1, 0, 3, 4)) {
+            ok(failed.get(offset), "produce", "dlq.homes", "-f", "%k %v\\n", "-H", "__connect.errors.topic=homes",
+                    "-H", "__connect.errors.partition=0", "-H", "__connect.errors.offset=" + offset);
+        }
+
+        replay(1, "dlq.homes", "-o", "0");
+        assertTrue(replay(1, "dlq.homes").contains("(--overwrite sends them): 3 records"));
+        assertEquals(List.of("ann new", "cy only"), read("homes", "-f", "%k %v\\n").lines().skip(5).toList());
+        replay(1, "dlq.homes", "-o", "1", "--overwrite");
+    }
+
+    @Test
+    void anotherCompactedTopicGetsOnlyWhatIsNewerThanItsKeys() {
+        fill("changes", "10 a 1\n30 a 3\n20 b 2\n40 c 4\n50 c 5\n60 d 6\n", "-f", "%d %k %v\\n");
+        ok("", "topic", "create", "table", "-p", "1", "-c", "cleanup.policy=compact,delete");
+        ok("20 a mine\n25 b mine\n", "produce", "table", "-f", "%d %k %v\\n");
+
+        replay(1, "changes", "--to", "table", "-o", "4");
+        replay(1, "changes", "--to", "table", "-o", "0:5");
+        assertEquals("mine\nmine\n5\n3\n", read("table"));
+
+        ok("", "topic", "trim", "table", "--before", "1", "--yes");
+        fails("deleted since", "replay", "changes", "--to", "table", "--yes");
+        replay(1, "changes", "--to", "table", "-o", "5", "--overwrite");
     }
 }

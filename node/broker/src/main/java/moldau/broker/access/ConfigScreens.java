@@ -8,6 +8,7 @@ import moldau.broker.config.InternalTopics;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
+import moldau.wire.acl.ResourceType;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.AlterConfigsRequest;
 import moldau.wire.message.AlterConfigsResponse;
@@ -99,10 +100,17 @@ final class ConfigScreens {
                 && List.of(RegistryListeners.KEY).equals(resource.configurationKeys());
     }
 
+    /// A writer needs to know this to keep a key in its partition, and could find it out with a record without a key.
+    private static boolean isWriterAskingForCompaction(Access access, DescribeConfigsRequest.Resource resource) {
+        return resource.resourceType() == ConfigResource.TOPIC
+                && List.of("cleanup.policy").equals(resource.configurationKeys())
+                && access.sees(AclOperation.WRITE, ResourceType.TOPIC, resource.resourceName());
+    }
+
     static Screened describe(Access access, DescribeConfigsRequest question) {
         var refused = new ArrayList<DescribeConfigsResponse.Resource>(0);
         var rest = Access.sift(question.resources(),
-                it -> asksForRegistry(it)
+                it -> asksForRegistry(it) || isWriterAskingForCompaction(access, it)
                         || may(access, AclOperation.DESCRIBE_CONFIGS, it.resourceType(), it.resourceName()),
                 it -> DescribeConfigsResponse.Resource.DEFAULT
                         .withErrorCode(error(it.resourceType()))

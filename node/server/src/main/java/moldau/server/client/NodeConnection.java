@@ -39,6 +39,7 @@ public final class NodeConnection implements AutoCloseable {
         QUEUE_LAG("console", Map.of("request.timeout.ms", "10000", "default.api.timeout.ms", "10000")),
         REGISTRY("registry", Map.of("request.timeout.ms", "5000", "default.api.timeout.ms", "5000")),
         ADDRESSES("console", Map.of("request.timeout.ms", "3000", "default.api.timeout.ms", "3000")),
+        KEYS("console", Map.of("request.timeout.ms", "10000")),
         BACKUP(Backup.CLIENT_ID, Map.of());
 
         private final String clientId;

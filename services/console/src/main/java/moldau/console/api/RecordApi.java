@@ -31,6 +31,8 @@ import moldau.http.ServiceMemory;
 import moldau.http.ServiceMemory.Charge;
 import moldau.http.ServiceMemory.Use;
 import moldau.records.json.PlainJson;
+import moldau.records.key.AmbiguousKey;
+import moldau.records.key.KeyForm;
 import moldau.records.key.KeyPlacement;
 import moldau.records.key.PlacedRecords;
 import moldau.records.value.RecordEncoder;
@@ -325,11 +327,17 @@ final class RecordApi {
     private void write(Call call) throws IOException {
         JsonBody given = JsonBody.of(call.body());
         int partition = given.number("partition", Event.ANY, Event.ANY, Integer.MAX_VALUE);
-        var event = new Event(call.part("topic"), partition, Event.NOW,
-                encoded(given, "key"), encoded(given, "value"), headers(given));
-        var placement = new KeyPlacement(cluster::admin, event.topic(), KeyPlacement.Limits.OF_SERVICE);
-        PlacedRecords placed = PlacedRecords.of(List.of(event), placement, ReplayApi.partitioner(given),
-                KeyPlacement.isPlacedByKey(event) ? cluster.producer().partitions(event.topic()) : 0);
+        String topic = call.part("topic");
+        var event = new Event(topic, partition, Event.NOW, encoded(given, "key", keySchema(topic, given)),
+                encoded(given, "value", given.text("valueSchema", "")), headers(given));
+        var placement = new KeyPlacement(() -> cluster.keyReader(topic), topic, KeyPlacement.Limits.OF_SERVICE);
+        PlacedRecords placed;
+        try {
+            placed = PlacedRecords.of(List.of(event), placement, ReplayApi.partitioner(given),
+                    KeyPlacement.isPlacedByKey(event) ? cluster.producer().partitions(topic) : 0);
+        } catch (AmbiguousKey e) {
+            throw new Refusal(400, "Choose a partitioner: " + e.getMessage() + ".");
+        }
         placed.records().getFirst().copies().forEach(each -> send(cluster, each));
         Sent sent = send(cluster, placed.records().getFirst().event());
         call.json(json -> {
@@ -351,10 +359,20 @@ final class RecordApi {
                 .map(each -> Header.of(each.getKey(), bytes(each.getValue()))).toList();
     }
 
-    /// Encodes the key or the value with the subject named in `keySchema` or `valueSchema`, or else as UTF-8.
-    private byte[] encoded(JsonBody given, String part) {
+    /// Without `keySchema`, a key is written as the topic's keys are. An empty name stands for text.
+    private String keySchema(String topic, JsonBody given) {
+        String named = given.text("keySchema", given.text("key", null) == null ? "" : null);
+        return named != null ? named : switch (KeyForm.of(cluster.keyReader(topic), cluster::schemas, topic, true)) {
+            case KeyForm.Text _ -> "";
+            case KeyForm.Serialized(String schema) -> schema;
+            case KeyForm.Ambiguous(String _, String why) ->
+                    throw new Refusal(400, "Choose plain text or a schema for the key: " + why + ".");
+        };
+    }
+
+    /// Encodes the key or the value with a schema, or as UTF-8 if its name is empty.
+    private byte[] encoded(JsonBody given, String part, String schema) {
         String text = given.text(part, null);
-        String schema = given.text(part + "Schema", "");
         if (text == null || schema.isEmpty()) return bytes(text);
         try {
             return RecordEncoder.of(cluster.schemas(), schema, null).encode(text);

@@ -33,13 +33,16 @@ import moldau.replay.ReplayRequest.Option;
 
 /// Sends dead letters back, or other records again, as `moldau replay` does.
 ///
-/// Both routes take `where`, `keyAs`, `valueAs`, `partition`, `offset`, `group`, `to`, `again`, `byKey`, `keepTime`,
-/// `partitioner` and `journal`. The sending one also takes the preview's `before` and `count`, so that it sends only
-/// what the user has seen.
+/// Both routes take `where`, `keyAs`, `valueAs`, `partition`, `offset`, `group`, `to`, `partitioner`, `journal` and the
+/// [#FLAGS]. The sending one also takes the preview's `before` and `count`, so that it sends only what the user has
+/// seen.
 final class ReplayApi {
     /// These time limits stay below the minute after which a page gives up on its request.
     private static final Duration PLANNING_MAX = Duration.ofSeconds(35);
     private static final Duration REQUEST_MAX = Duration.ofSeconds(45);
+    private static final Map<String, Option> FLAGS = Map.of("again", Option.AGAIN, "byKey", Option.BY_KEY,
+            "keepPartitions", Option.KEEP_PARTITIONS, "keepTime", Option.KEEP_TIME, "overwrite", Option.OVERWRITE,
+            "allowUnchecked", Option.UNCHECKED);
 
     private final CallerClients cluster;
 
@@ -130,9 +133,9 @@ final class ReplayApi {
             before.put(partitions.getFirst(), offset + 1);
             options.add(Option.RANGE);
         }
-        if (given.flag("again")) options.add(Option.AGAIN);
-        if (given.flag("byKey")) options.add(Option.BY_KEY);
-        if (given.flag("keepTime")) options.add(Option.KEEP_TIME);
+        FLAGS.forEach((name, option) -> {
+            if (given.flag(name)) options.add(option);
+        });
         return new ReplayRequest(topic, from, before, search.wantsAll() ? null : each -> search.found(each) != null,
                 given.text("group", null), given.text("to", null), options, partitioner(given),
                 given.text("journal", ReplayRequest.DEFAULT_JOURNAL));

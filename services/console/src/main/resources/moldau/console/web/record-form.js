@@ -6,6 +6,8 @@ import { form, say } from './talk.js';
 
 /** The draft of a record that could not be sent. It fills the form when that is opened again. */
 let unsent;
+/** The choice that leaves the form of a key to the node. No subject of the form has this name. */
+const AS_STORED = 'as stored';
 
 /** `written` is called after the record was stored. `draft` is what was typed before, with why it was `refused`. */
 export async function sendRecord(topic, written, draft = unsent ?? {}) {
@@ -18,7 +20,8 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
     return h(
       'select.btn',
       {},
-      h('option', { value: subject }, `encoded with schema ${subject}`),
+      part === 'key' && h('option', { value: AS_STORED }, "as the topic's keys"),
+      h('option', { value: subject, selected: draft[`${part}Schema`] === subject }, `encoded with schema ${subject}`),
       h('option', { value: '', selected: draft[`${part}Schema`] === '' }, 'plain text'),
     );
   };
@@ -39,6 +42,7 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
   const value = h('textarea.mono', { rows: 7, spellcheck: 'false' });
   value.value = draft.value ?? '';
   const keyText = () => key.firstChild.value;
+  const namedKeySchema = () => (keySchema?.value === AS_STORED ? undefined : (keySchema?.value ?? ''));
   const pairs = () =>
     headers.firstChild.value
       .split(',')
@@ -52,7 +56,7 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
     const record = {
       key: keyText() || null,
       value: value.value,
-      keySchema: keySchema?.value,
+      keySchema: namedKeySchema(),
       valueSchema: valueSchema?.value,
       partitioner: partitioner.value || undefined,
     };
@@ -69,8 +73,8 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
       else say(whyNot(fault), 8000);
     }
   };
-  // The error message stays visible until the user changes the key, the value or a schema.
-  const chosen = () => JSON.stringify([keyText(), value.value, keySchema?.value, valueSchema?.value]);
+  // The error message stays visible until the user changes the key, the value, a schema or the partitioner.
+  const chosen = () => JSON.stringify([keyText(), value.value, keySchema?.value, valueSchema?.value, partitioner.value]);
   const first = chosen();
   form({
     title: `Send a record to ${topic}`,
@@ -78,11 +82,10 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
     done,
     shell: () => {
       const encoding = [
-        ...(keyText() && keySchema?.value ? ['--key-schema', keySchema.value] : []),
-        // With --encode, the command would serialize a key that is meant as plain text.
-        ...(valueSchema?.value ? (keyText() && keySchema?.value === '' ? ['--schema', valueSchema.value] : ['--encode']) : []),
+        ...(keyText() && keySchema && keySchema.value !== AS_STORED ? ['--key-schema', keySchema.value || 'none'] : []),
+        ...(valueSchema?.value ? ['--encode'] : []),
       ];
-      if (encoding.length) encoding.push(...registryOptions());
+      if (valueSchema?.value || (keyText() && namedKeySchema())) encoding.push(...registryOptions());
       const options = [...(keyText() ? ['-k', keyText()] : []), ...pairs().flatMap((each) => ['-H', each])];
       if (keyText() && partitioner.value) options.push('--partitioner', partitioner.value);
       return piped(value.value, moldau('produce', topic, '--whole', ...options, ...encoding));

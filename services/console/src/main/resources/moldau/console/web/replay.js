@@ -7,7 +7,10 @@ import { change, choice, counted, input } from './change.js';
 const FLAGS = [
   ['keepTime', '--keep-time', 'Keep timestamps'],
   ['byKey', '--by-key', 'Partition by key'],
+  ['keepPartitions', '--keep-partitions', 'Keep partition numbers'],
   ['again', '--again', 'Repeat earlier replays'],
+  ['overwrite', '--overwrite', 'Overwrite newer values'],
+  ['allowUnchecked', '--allow-unchecked', 'Allow unchecked letters'],
 ];
 const VALUES = {
   partition: '-p',

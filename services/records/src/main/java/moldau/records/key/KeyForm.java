@@ -2,61 +2,54 @@ package moldau.records.key;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.records.key.KeyEvidence.Sight;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaLookup;
 import moldau.wire.batch.SchemaMark;
 
-/// Whether a writer that names no schema for its keys has to serialize them. A key's bytes decide its partition, and
-/// what compaction takes for the same key, so they must stay the same for as long as the topic exists.
+/// The decision whether a writer that names no schema for its keys has to serialize them. A key's bytes decide its
+/// partition, and what compaction takes for the same key, so they must stay the same for as long as the topic exists.
 public sealed interface KeyForm {
-    /// @param why null if the topic has no schema for keys at all
-    record Text(String why) implements KeyForm {}
+    record Text() implements KeyForm {}
 
-    /// The stored keys name this schema. Its id is part of their bytes, so it counts for more than a later version.
-    record AsStored(int schemaId) implements KeyForm {}
+    /// @param schema the id that the stored keys name, which is part of their bytes and so counts for more than a later
+    ///     version; or the subject, for the topic's first key
+    record Serialized(String schema) implements KeyForm {}
 
-    /// The topic has never had a key, so the first gets the latest version of the subject.
-    record First() implements KeyForm {}
+    /// Only the user can choose between text and this schema.
+    record Ambiguous(String schema, String why) implements KeyForm {}
 
-    /// The keys that would show the form are gone. The topic's values have a subject too, so its writers use a
-    /// registry's serializers, and keys get the latest version of theirs.
-    record Presumed() implements KeyForm {}
-
-    /// The keys that would show the form are gone, and only they have a subject. Its writers seem to use no
-    /// registry, so keys stay text.
-    record Unknown() implements KeyForm {}
-
-    /// Blocks.
-    static KeyForm of(ClusterAdmin admin, SchemaLookup registry, String topic) {
+    /// Blocks. It asks the registry only if the stored keys leave that open.
+    ///
+    /// @param serializes whether the writer applies the topic's schemas without being told which
+    static KeyForm of(ClusterAdmin admin, Supplier<? extends SchemaLookup> registry, String topic, boolean serializes) {
         String subject = SchemaMark.KEY.subject(topic);
         StoredKeys stored = StoredKeys.of(admin, topic);
+        List<byte[]> newest = stored.newest().stream().limit(KeyEvidence.KEYS).toList();
+        List<Integer> ids = newest.stream().map(each -> SchemaMark.KEY.read(ByteBuffer.wrap(each), List.of()))
+                .filter(each -> each != SchemaMark.NONE).toList();
         // Binary keys, such as numbers, may only seem to name a schema.
-        Optional<Integer> id = stored.newest().stream()
-                .map(each -> SchemaMark.KEY.read(ByteBuffer.wrap(each), List.of()))
-                .filter(each -> each != SchemaMark.NONE).findFirst()
-                .filter(each -> exists(() -> registry.byId(each, subject)));
-        if (id.isPresent()) return new AsStored(id.get());
-        if (!exists(() -> registry.version(subject, SchemaLookup.LATEST))) return new Text(null);
-        // A writer must not need the permission to read in order to keep its keys as they are.
-        if (!stored.isReadable()) return new Text("you may not read those in " + topic);
-        if (!stored.newest().isEmpty()) return new Text("those in " + topic + " name no schema");
-        if (!stored.mayHaveMissedAll()) return new First();
-        return exists(() -> registry.version(SchemaMark.VALUE.subject(topic), SchemaLookup.LATEST))
-                ? new Presumed() : new Unknown();
+        boolean areSerialized = !ids.isEmpty() && 2 * ids.size() >= newest.size()
+                && exists(() -> registry.get().byId(ids.getFirst(), subject));
+        return decide(stored.evidence().sight(), areSerialized ? ids.getFirst() : SchemaMark.NONE, subject, serializes,
+                () -> exists(() -> registry.get().version(subject, SchemaLookup.LATEST)));
     }
 
-    /// The sentence with which a writer is told of [Unknown].
-    static String doubt(String topic) {
-        return "keys are sent as text, but " + topic + " has the subject " + SchemaMark.KEY.subject(topic)
-                + ", and no recent key that shows whether earlier ones were serialized";
-    }
-
-    /// The sentence with which a writer is told of [Presumed].
-    static String presumption(String topic) {
-        return "keys are serialized with the schema " + SchemaMark.KEY.subject(topic) + ", but " + topic
-                + " has no recent key that shows whether earlier ones were";
+    /// A writer of text is not simply given the stored keys' schema, because it would go back to text once retention
+    /// has emptied the topic.
+    private static KeyForm decide(
+            Sight sight, int storedId, String subject, boolean serializes, BooleanSupplier hasSubject) {
+        if (storedId != SchemaMark.NONE) {
+            return serializes ? new Serialized("" + storedId)
+                    : new Ambiguous("" + storedId, "the key is text, but the topic's keys are serialized");
+        }
+        if (!serializes || sight == Sight.NEWEST || sight == Sight.ALL || !hasSubject.getAsBoolean()) return new Text();
+        if (sight == Sight.NONE) return new Serialized(subject);
+        return new Ambiguous(subject, "it is unknown whether the topic's keys are serialized, because "
+                + (sight == Sight.GONE ? "it has no recent key" : "you may not read it"));
     }
 
     /// A schema that the user may not read counts as none, because plain keys need no permission.

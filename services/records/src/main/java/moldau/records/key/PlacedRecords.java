@@ -17,22 +17,26 @@ public record PlacedRecords(List<Placed> records, List<String> notices) {
     /// Blocks.
     ///
     /// @param named the partitioner that the request names, or null
+    /// @throws AmbiguousKey if the request has to name one
     public static PlacedRecords of(List<Event> events, KeyPlacement placement, KeyPartitioner named, int partitions) {
         if (events.stream().noneMatch(KeyPlacement::isPlacedByKey)) {
             return new PlacedRecords(events.stream().map(each -> new Placed(each, List.of())).toList(), List.of());
         }
-        KeyPlacement.Choice choice = placement.choose(named, partitions);
+        KeyPartitioning choice = placement.choose(named, partitions);
         var notices = new ArrayList<String>();
         notices.add(choice.notice());
-        Supplier<List<Placed>> place = () -> events.stream().map(each -> new Placed(choice.placed(each, partitions),
-                KeyPlacement.needsSearch(each, partitions) ? placement.copiesOf(each) : List.of())).toList();
+        Supplier<List<Placed>> place = () -> events.stream().map(each -> {
+            boolean isCopied = KeyPlacement.needsSearch(each, partitions);
+            return new Placed(
+                    choice.placed(each, partitions, isCopied), isCopied ? placement.copiesOf(each) : List.of());
+        }).toList();
         List<Placed> placed;
         if (events.stream().noneMatch(each -> KeyPlacement.needsSearch(each, partitions))) {
             placed = place.get();
         } else {
             // Another request may search by another partitioner.
             synchronized (placement) {
-                notices.add(placement.search(choice.partitioner()));
+                placement.search(choice.partitioner());
                 placed = place.get();
             }
         }
@@ -43,6 +47,6 @@ public record PlacedRecords(List<Placed> records, List<String> notices) {
     }
 
     public static String noticeOfCopies(long count) {
-        return "further tombstones for keys that are in another partition than their hash names: " + count;
+        return "further tombstones for keys that may be in another partition than their hash names: " + count;
     }
 }

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
 import moldau.client.engine.admin.ClusterAdmin;
+import moldau.records.key.KeyEvidence.Sight;
 
 /// A sample of the keys that a topic has.
 public final class StoredKeys {
@@ -26,7 +26,8 @@ public final class StoredKeys {
     private final TopicLogs topic;
     /// The last value and the last tombstone of each key in each partition, the newest first.
     private List<Sighting> sightings = new ArrayList<>();
-    private boolean isWholeHistory;
+    /// Whether the sample has every key that the topic has.
+    private boolean isWhole;
 
     private StoredKeys(TopicLogs topic) {
         this.topic = topic;
@@ -35,10 +36,16 @@ public final class StoredKeys {
     /// Reads the last keys of some partitions. Blocks.
     public static StoredKeys of(ClusterAdmin admin, String topic) {
         var keys = new StoredKeys(TopicLogs.of(admin, topic));
+        if (!keys.isReadable()) return keys;
         for (int depth : DEPTHS) {
-            if (!keys.read(depth) || keys.evidence().doubt() == null) break;
+            if (!keys.read(depth) || keys.isEnough()) break;
         }
         return keys;
+    }
+
+    private boolean isEnough() {
+        long values = sightings.stream().filter(each -> !each.isTombstone).count();
+        return values >= (topic.partitionCount() == 1 ? 1 : KeyEvidence.KEYS);
     }
 
     /// @return whether the logs have older records
@@ -47,15 +54,15 @@ public final class StoredKeys {
         sightings = new ArrayList<>();
         // The last partitions are the newest, so they have the fewest keys of an earlier partition count.
         List<TopicLogs.Log> filled = topic.logs().reversed().stream().filter(it -> it.start() < it.end()).toList();
-        isWholeHistory = topic.logs().size() == topic.partitionCount() && filled.size() <= PARTITIONS_MAX
-                && topic.logs().stream().allMatch(each -> each.start() == 0 && each.end() <= depth);
+        isWhole = topic.logs().size() == topic.partitionCount() && filled.size() <= PARTITIONS_MAX
+                && topic.logs().stream().allMatch(each -> each.end() - each.start() <= depth);
         boolean hasOlder = false;
         var starts = new LinkedHashMap<TopicLogs.Log, Long>();
         filled.stream().limit(PARTITIONS_MAX).forEach(it -> starts.put(it, Math.max(it.start(), it.end() - depth)));
         var reader = new KeyReader(topic.admin(), starts);
         for (TopicLogs.Log log : starts.keySet()) {
             boolean isRead = read(reader, log);
-            isWholeHistory &= isRead;
+            isWhole &= isRead;
             hasOlder |= isRead && starts.get(log) > log.start();
         }
         // A deeper read may have used up its bytes before it came to the keys of the earlier one.
@@ -75,7 +82,9 @@ public final class StoredKeys {
             var key = new Key(ByteBuffer.wrap(TopicLogs.copy(record.key())), log.partition().partition());
             SequencedMap<Key, Sighting> last = record.isTombstone() ? tombstones : values;
             last.putLast(key, new Sighting(key, record.timestampMs(), record.isTombstone()));
-            if (last.size() > KEYS_PER_PARTITION) last.pollFirstEntry();
+            if (last.size() <= KEYS_PER_PARTITION) return;
+            last.pollFirstEntry();
+            isWhole = false;
         });
         sightings.addAll(values.values());
         sightings.addAll(tombstones.values());
@@ -93,23 +102,21 @@ public final class StoredKeys {
 
     /// Whether the sample has no key although the topic may have had some, as after retention has emptied it.
     public boolean mayHaveMissedAll() {
-        return sightings.isEmpty() && !isWholeHistory;
+        return sightings.isEmpty() && !(isWhole && topic.logs().stream().allMatch(each -> each.start() == 0));
     }
 
-    /// Whether some keys of the sample are not where this partitioner puts them.
-    boolean contradict(KeyPartitioner partitioner) {
-        return places().anyMatch(each -> !each.contains(partitioner));
+    /// Tombstones count only if there is nothing else, because they follow a key to any partition. librdkafka spreads
+    /// empty keys at random.
+    KeyEvidence evidence() {
+        boolean hasValues = sightings.stream().anyMatch(each -> !each.isTombstone);
+        return new KeyEvidence(sight(), topic.partitionCount(), sightings.stream()
+                .filter(each -> each.isTombstone != hasValues && each.key.bytes.hasRemaining())
+                .map(each -> new KeyEvidence.Place(each.key.bytes.array(), each.key.partition)).toList());
     }
 
-    PartitionerEvidence evidence() {
-        return isReadable() ? PartitionerEvidence.of(places().toList(), topic.partitionCount())
-                : PartitionerEvidence.UNREADABLE;
-    }
-
-    /// A tombstone shows nothing, because it follows its key to any partition. librdkafka spreads empty keys at random.
-    private Stream<List<KeyPartitioner>> places() {
-        return sightings.stream().filter(each -> !each.isTombstone).map(Sighting::key)
-                .filter(key -> key.bytes.hasRemaining()).limit(PartitionerEvidence.KEYS)
-                .map(key -> KeyPartitioner.explaining(key.bytes.array(), key.partition, topic.partitionCount()));
+    private Sight sight() {
+        if (!isReadable()) return topic.logs().stream().anyMatch(each -> each.end() > 0) ? Sight.CLOSED : Sight.NONE;
+        if (sightings.isEmpty()) return mayHaveMissedAll() ? Sight.GONE : Sight.NONE;
+        return isWhole ? Sight.ALL : Sight.NEWEST;
     }
 }

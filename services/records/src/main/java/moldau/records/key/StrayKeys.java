@@ -1,13 +1,11 @@
 package moldau.records.key;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 import moldau.wire.Uuid;
 
 /// Finds the keys that have a value in another partition than their hash names, because another client wrote them or
@@ -18,10 +16,10 @@ final class StrayKeys {
     private final List<Searched> partitions = new ArrayList<>();
     private final int keysMax;
     private int keyCount;
-    private boolean hasMetStray;
+    private boolean hasStrays;
 
     private static final class Searched {
-        /// The hashes of its stray keys. A collision costs only a needless tombstone.
+        /// The fingerprints of its stray keys. A collision costs only a needless tombstone.
         private final Set<Long> strays = new HashSet<>();
         private long nextOffset;
         private boolean isBehind = true;
@@ -43,6 +41,7 @@ final class StrayKeys {
     /// Reads on, for about `bytesMax`. Each partition gets its share, so that a large one does not hide the others.
     void catchUp(TopicLogs topic, long bytesMax) {
         partitions.forEach(each -> each.isBehind = true);
+        if (!topic.isReadable()) return;
         long bytesLeft = bytesMax;
         int logsLeft = topic.logs().size();
         var reader = new KeyReader(topic.admin(),
@@ -69,20 +68,20 @@ final class StrayKeys {
         Searched searched = partitions.get(index);
         if (record.isTombstone()) {
             // The tombstone of a transaction may have been aborted.
-            if (!record.isTransactional() && searched.strays.remove(hash(key))) keyCount--;
+            if (!record.isTransactional() && searched.strays.remove(Fingerprint.of(key))) keyCount--;
             return;
         }
-        hasMetStray = true;
-        if (keyCount == keysMax) searched.hasOverflowed |= !searched.strays.contains(hash(key));
-        else if (searched.strays.add(hash(key))) keyCount++;
+        hasStrays = true;
+        if (keyCount == keysMax) searched.hasOverflowed |= !searched.strays.contains(Fingerprint.of(key));
+        else if (searched.strays.add(Fingerprint.of(key))) keyCount++;
     }
 
-    /// The partitions that have this key, apart from that of its hash. In a topic that is known to have stray keys,
+    /// The partitions that have this key, apart from that of its hash. In a topic that may have stray keys,
     /// a partition that was not searched to its end may have any key.
     List<Integer> partitionsOf(byte[] key) {
-        if (!hasMetStray) return List.of();
+        if (!hasStrays) return List.of();
         int own = partitioner.partition(key, partitions.size());
-        long hash = hash(key);
+        long hash = Fingerprint.of(key);
         return IntStream.range(0, partitions.size()).filter(i -> i != own && mayHave(partitions.get(i), hash))
                 .boxed().toList();
     }
@@ -91,19 +90,12 @@ final class StrayKeys {
         return partition.isBehind || partition.hasOverflowed || partition.strays.contains(hash);
     }
 
-    /// Whether [#partitionsOf] may lack a partition.
-    boolean mayMissSome() {
-        return !hasMetStray && isBehind();
+    /// For a compacted topic, in which a key that a tombstone has missed would stay for good.
+    void expectStrays() {
+        hasStrays = true;
     }
 
     boolean isBehind() {
         return partitions.stream().anyMatch(each -> each.isBehind);
-    }
-
-    /// The checksum has another polynomial than librdkafka's, whose remainder all keys of a partition may share.
-    private static long hash(byte[] key) {
-        var checksum = new CRC32C();
-        checksum.update(key);
-        return checksum.getValue() << Integer.SIZE | Integer.toUnsignedLong(Arrays.hashCode(key));
     }
 }

@@ -14,7 +14,7 @@ import moldau.wire.message.MetadataResponse;
 /// The logs of a topic, as a writer may look at them now.
 ///
 /// @param partitionCount 0 if the topic does not exist
-/// @param logs of the partitions that have a leader; empty if the user may not read them
+/// @param logs of the partitions that have a leader
 record TopicLogs(ClusterAdmin admin, Uuid topicId, int partitionCount, boolean isReadable, List<Log> logs) {
     record Log(TopicPartition partition, long start, long end) {}
 
@@ -31,13 +31,13 @@ record TopicLogs(ClusterAdmin admin, Uuid topicId, int partitionCount, boolean i
         int count = found.partitions().size();
         boolean isReadable = found.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION
                 || (Math.max(0, found.topicAuthorizedOperations()) & 1 << AclOperation.READ.code()) != 0;
-        if (!isReadable || count == 0) return new TopicLogs(admin, found.topicId(), count, isReadable, List.of());
+        if (count == 0) return new TopicLogs(admin, found.topicId(), count, isReadable, List.of());
         // A writer must not wait for a partition that it may never write to.
         List<TopicPartition> led = found.partitions().stream().filter(each -> each.leaderId() >= 0)
                 .map(each -> new TopicPartition(topic, each.partitionIndex())).toList();
         Map<TopicPartition, Long> starts = admin.offsets().at(led, AdminOffsets.EARLIEST);
         Map<TopicPartition, Long> ends = admin.offsets().at(led, AdminOffsets.LATEST);
-        return new TopicLogs(admin, found.topicId(), count, true,
+        return new TopicLogs(admin, found.topicId(), count, isReadable,
                 led.stream().map(each -> new Log(each, starts.get(each), ends.get(each))).toList());
     }
 

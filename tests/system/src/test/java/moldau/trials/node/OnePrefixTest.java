@@ -94,9 +94,10 @@ class OnePrefixTest {
         assertSays("sent 2 records", shop.run("", replay + " --journal shop.replays"));
         shop.run("late\n", "produce shop.orders -H __connect.errors.topic=billing.invoices"
                 + " -H __connect.errors.partition=0 -H __connect.errors.offset=0");
-        String said = user("app").run("", replay + " --journal shop.replays");
-        List.of("sent 1 record", "may belong to an aborted", "settings of shop.replays", "settings of shop.review")
-                .forEach(each -> assertSays(each, said));
+        String ofApp = replay + " --journal shop.replays";
+        assertSays("may belong to an aborted", user("app").run(Exit.FAILED, "", ofApp));
+        String said = user("app").run("", ofApp + " --allow-unchecked");
+        List.of("sent 1 record", "settings of shop.replays").forEach(each -> assertSays(each, said));
     }
 
     private void browse() throws Exception {
@@ -115,7 +116,7 @@ class OnePrefixTest {
             page.await("/api/groups", "shop.readers");
             page.post(200, "/api/topics", "{'name':'shop.new','partitions':1}");
             assertSays("\"sent\":3", page.post(200, "/api/topics/shop.orders/replay",
-                    "{'to':'shop.review','journal':'shop.replays','again':true,'count':3}"));
+                    "{'to':'shop.review','journal':'shop.replays','again':true,'allowUnchecked':true,'count':3}"));
         }
     }
 

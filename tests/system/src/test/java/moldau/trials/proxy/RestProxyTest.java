@@ -111,9 +111,12 @@ class RestProxyTest {
         assertEquals("40401", user.post("/topics/missing", "1").text("error_code"));
 
         String large = "'" + "x".repeat(30_000) + "'";
-        assertEquals("[0,null]", user.post(topic, "1\n" + large).expect(413).column("offset", "offsets"));
-        assertEquals("[null,50002]", user.post(topic, "{'records':[{'value':1},{'value':" + large + "}]}", V2_JSON)
-                .expect(200).column("error_code", "offsets"));
+        user.post(topic, "1\n" + large).expect(413);
+        user.post(topic, "{'records':[{'value':1},{'value':" + large + "}]}", V2_JSON).expect(413);
+        user.post(topic, "{'records':[{'value':1},{'value':2,'timestamp':9000000000000}]}", V2_JSON).expect(422);
+        assertEquals("0", user.get(topic + "/partitions/0/offsets").text("end_offset"));
+        assertEquals("[50002]", user.post(topic, "{'records':[{'value':" + large + "}]}", V2_JSON)
+                .expect(413).column("error_code", "offsets"));
     }
 
     @Test

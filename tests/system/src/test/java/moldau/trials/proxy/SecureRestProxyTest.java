@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import moldau.base.failure.Exit;
 import moldau.base.tls.Authority.Spec;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -26,6 +28,7 @@ import moldau.trials.kit.NodeProcess;
 import moldau.trials.proxy.ProxyUser.Exchange;
 import moldau.trials.proxy.ProxyUser.Reply;
 import moldau.trials.security.Pems;
+import moldau.trials.tools.CommandUser;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
@@ -128,6 +131,37 @@ class SecureRestProxyTest {
 
     private static ProxyUser as(String user, String from) {
         return new ProxyUser(sockets, port, from, user + ":secret");
+    }
+
+    @Test
+    void aWriterWhoMayNotReadKeepsKeysInTheirPartitionsOrIsRefused() throws IOException {
+        CommandUser owner = command("node");
+        CommandUser writer = command("tim");
+        owner.run("", "topic create flags -p 6 --compact");
+        owner.run("", "topic create clicks -p 6");
+        for (String topic : List.of("flags", "clicks")) {
+            grant("tim", "*", ResourceType.TOPIC, topic, AclOperation.WRITE);
+            owner.run("a=1\nb=1\nc=1\nd=1\n", "produce " + topic + " --partitioner librdkafka -f %k=%v\\n");
+        }
+        String places = "consume flags --from-beginning --exit -f %k%p\\n";
+        List<String> before = owner.run("", places).lines().sorted().toList();
+
+        writer.run("2\n", "produce clicks -k a");
+        assertTrue(writer.run(Exit.FAILED, "2\n", "produce flags -k a").contains("--partitioner"));
+        for (String key : List.of("a", "b", "c", "d")) {
+            as("tim", ALLOWED).post("/topics/flags?key=" + key, "2").expect(200);
+        }
+        as("tim", ALLOWED).post("/topics/flags?key=a", "null").expect(200);
+        assertEquals(before, owner.run("", places).lines().distinct().sorted().toList());
+
+        writer.run("\n", "produce flags -k b --tombstone");
+        assertEquals(6, owner.run("", places).lines().distinct().filter(each -> each.startsWith("b")).count());
+    }
+
+    private static CommandUser command(String user) {
+        var settings = new HashMap<>(asAdmin);
+        settings.put("sasl.jaas.config", MODULE + "username=" + user + " password=secret;");
+        return new CommandUser(settings.entrySet().stream().flatMap(it -> Stream.of("-X", it.toString())).toList());
     }
 
     @Test

@@ -3,7 +3,7 @@ package moldau.cli.topic;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
@@ -13,9 +13,11 @@ import moldau.cli.session.RegistryOption;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
 import moldau.records.input.InputProblems;
+import moldau.records.key.KeyForm;
 import moldau.records.value.InputValues;
 import moldau.records.value.PackedJson;
 import moldau.records.value.RecordEncoder;
+import moldau.registry.rest.RegistryClient;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 
@@ -34,7 +36,7 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
                 .flag("--encode", "read values as JSON, and serialize them with the latest schema of TOPIC-value,"
                         + " and keys as the topic's keys are")
                 .value("--schema", "subject[@version]", "like --encode, but only for values, with this subject or id")
-                .value("--key-schema", "subject[@version]", "like --schema, but for keys")
+                .value("--key-schema", "subject[@version]", "like --schema, but for keys; none sends them as text")
                 .value("--message", "name",
                         "the Protobuf message type of the values (default: the first in the schema)")
                 .choice("--pack", "cbor|msgpack", "read values as JSON, and write them in this format"));
@@ -43,21 +45,23 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
     /// Asks the registry for the schemas, if any are named.
     static Encodings of(Terminal terminal, Arguments given, ClusterClients cluster, String topic) {
         given.exclude("--encode", "--schema", "--pack");
-        String key = given.get("--key-schema", null);
+        String ofKeys = given.get("--key-schema", null);
+        String key = KeySchemaChoice.NONE.equals(ofKeys) ? null : ofKeys;
         String value = given.has("--encode") ? SchemaMark.VALUE.subject(topic) : given.get("--schema", null);
         if (value == null) given.require("--message", "--encode");
         RecordEncoder packed = !given.has("--pack") ? null
                 : given.get("--pack", "").equals("cbor") ? PackedJson.cbor() : PackedJson.messagePack();
-        if (key == null && value == null) {
-            given.require(RegistryOption.NAME, "--encode");
-            return new Encodings(null, packed);
-        }
-        var registry = RegistryOption.open(terminal, given, cluster);
-        Consumer<String> notices = notice -> terminal.err().println("% " + notice);
+        if (key == null && value == null) given.require(RegistryOption.NAME, "--encode");
+        // Plain records mostly need no registry, so it is opened for them only if their topic's keys name a schema.
+        RegistryClient opened = key == null && value == null ? null : RegistryOption.open(terminal, given, cluster);
+        Supplier<RegistryClient> registry =
+                () -> opened != null ? opened : RegistryOption.open(terminal, given, cluster);
         var times = new InputValues(ImportArguments.unit(given), ImportArguments.zone(given), true);
-        return new Encodings(key == null ? null : RecordEncoder.of(registry, key, null, times),
-                value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null), times),
-                new KeySchemaChoice(cluster::admin, registry, topic, notices).encoder(given.has("--encode"), times));
+        Function<String, RecordEncoder> ofSchema = schema -> RecordEncoder.of(registry.get(), schema, null, times);
+        return new Encodings(key == null ? null : ofSchema.apply(key),
+                value == null ? packed : RecordEncoder.of(registry.get(), value, given.get("--message", null), times),
+                ofKeys != null ? () -> null : new KeySchemaChoice(
+                        terminal, () -> KeyForm.of(cluster.admin(), registry, topic, given.has("--encode")), ofSchema));
     }
 
     /// Serializes a record's key and value. A null key or value stays null.
@@ -67,8 +71,8 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
 
     /// @param typed is serialized in the place of the event's value, unless it is null
     Event apply(Event event, Object typed, long line) {
-        if (key == null && value == null) return event;
         RecordEncoder ofKey = key != null || !isText(event.key()) ? key : ofTopicsKeys.get();
+        if (ofKey == null && value == null) return event;
         return new Event(event.topic(), event.partition(), event.timestampMs(),
                 encoded(ofKey, event.key(), null, line, "key"), encoded(value, event.value(), typed, line, "value"),
                 event.headers().stream().filter(each -> stays(each, ofKey)).toList());

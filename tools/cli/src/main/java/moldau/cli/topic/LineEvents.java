@@ -28,14 +28,18 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, C
         byte[] line = isStart ? Utf8Text.withoutMark(read) : read;
         boolean isBlank = isBlank(line);
         if (isBlank && options.isJson) return null;
+        if (isBlank && !parting.isWhole() && !fits(line, number)) return null;
+        Event event = options.of(line, number);
+        return new RecordImport.Row(() -> event, checked(encodings.apply(event, number), number));
+    }
+
+    /// Whether the format and the named schemas take the line. The topic may still refuse its key.
+    private boolean fits(byte[] line, long number) {
         try {
-            Event event = options.of(line, number);
-            Event encoded = encodings.apply(event, number);
-            return new RecordImport.Row(() -> event,
-                    options.partition == Event.ANY ? carried.checked(encoded, number) : encoded);
-        } catch (Failure misfit) {
-            if (!parting.isWhole() && isBlank) return null;
-            throw misfit;
+            new Encodings(encodings.key(), encodings.value()).apply(options.of(line, number), number);
+            return true;
+        } catch (Failure _) {
+            return false;
         }
     }
 
@@ -44,7 +48,11 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, C
         Object typed = encodings.value() == null ? null : record.value();
         Event event = options.completed(record, typed == null ? record.plainValue() : null);
         return new RecordImport.Row(() -> options.completed(record, record.plainValue()),
-                encodings.apply(event, typed, record.line()));
+                checked(encodings.apply(event, typed, record.line()), record.line()));
+    }
+
+    private Event checked(Event encoded, long line) {
+        return options.partition == Event.ANY ? carried.checked(encoded, line) : encoded;
     }
 
     /// Refuses an input whose first line shows that its lines are no records.

@@ -4,6 +4,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -13,27 +16,37 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Sent;
+import moldau.client.engine.admin.ClusterAdmin;
+import moldau.records.key.AmbiguousKey;
+import moldau.records.key.Compaction;
 import moldau.records.key.KeyPartitioner;
+import moldau.records.key.KeyPartitioning;
 import moldau.records.key.KeyPlacement;
 import moldau.records.key.PlacedRecords;
 
 /// Sends the records of `moldau produce` to the partitions that [KeyPlacement] gives them. For one thread.
 final class PlacingProducer {
     private static final String PARTITIONER = "--partitioner";
+    private static final String KEEP = "--keep-partitions";
     private static final String NO_SEARCH = "--no-key-search";
     /// An input may go on for long, so the search for the keys of its tombstones is repeated for new records.
     private static final long SEARCH_EVERY_NANOS = 1_000_000_000;
+
+    /// What becomes of a partition number that a line with a key has.
+    enum Carried { KEPT, CHECKED, DROPPED }
 
     private final Terminal terminal;
     private final Producer producer;
     private final String topic;
     private final KeyPlacement placement;
-    /// Null if the user has named none.
-    private final KeyPartitioner named;
+    private final Supplier<ClusterAdmin> admin;
+    private final Carried carried;
     /// Whether the producer's settings choose partitions in a way of their own.
     private final boolean isLeftToProducer;
     private final boolean searches;
     private final Set<String> said = new HashSet<>();
+    /// Null unless the user or the imported rows have named one.
+    private KeyPartitioner named;
     /// The partitioner of the last search; null before the first.
     private KeyPartitioner searchedBy;
     private long searchedNanos;
@@ -43,12 +56,17 @@ final class PlacingProducer {
         this.terminal = terminal;
         this.producer = producer;
         this.topic = given.words().getFirst();
-        this.placement = new KeyPlacement(cluster::admin, topic, KeyPlacement.Limits.OF_COMMAND);
+        this.admin = cluster::admin;
+        this.placement = new KeyPlacement(admin, topic, KeyPlacement.Limits.OF_COMMAND);
         this.named = KeyPartitioner.named(given.get(PARTITIONER, ""));
         this.isLeftToProducer = !cluster.settings().getOrDefault("partitioner.class", "").isBlank()
                 || cluster.settings().getOrDefault("partitioner.ignore.keys", "").strip().equalsIgnoreCase("true");
         this.searches = !isLeftToProducer && !given.has(NO_SEARCH);
+        this.carried = !given.has("--json") || given.has(KEEP) || isLeftToProducer ? Carried.KEPT
+                : named == null ? Carried.CHECKED : Carried.DROPPED;
         given.exclude("--partition", PARTITIONER);
+        given.exclude(KEEP, PARTITIONER);
+        given.require(KEEP, "--json");
         if (isLeftToProducer && named != null) {
             throw given.grammar()
                     .misused(PARTITIONER + " cannot be used with partitioner.class or partitioner.ignore.keys");
@@ -58,7 +76,8 @@ final class PlacingProducer {
     static Grammar addTo(Grammar grammar) {
         return grammar
                 .choice(PARTITIONER, "java|librdkafka|sarama",
-                        "the hash that places keys (default: that of the topic's keys if it is evident, else java)")
+                        "the hash that places keys (default: that of the topic's keys, or java for its first keys)")
+                .flag(KEEP, "with --json, keep each record's partition, also if its key belongs into another")
                 .flag(NO_SEARCH, "do not read the topic to find the other partitions that have a tombstone's key");
     }
 
@@ -66,30 +85,53 @@ final class PlacingProducer {
         return producer.partitions(topic);
     }
 
-    /// The partitioner that places keys now.
-    KeyPartitioner partitioner() {
-        return choice().partitioner();
+    Carried carried() {
+        return carried;
     }
 
-    private KeyPlacement.Choice choice() {
+    boolean isCompacted() {
+        return Compaction.of(admin.get(), topic) == Compaction.ON;
+    }
+
+    /// Where keys go now.
+    KeyPartitioning choice() {
         return placement.choose(isLeftToProducer ? KeyPartitioner.JAVA : named, partitionCount());
+    }
+
+    /// Places keys as if the user had named this partitioner.
+    void adopt(KeyPartitioner partitioner) {
+        named = partitioner;
+    }
+
+    /// @throws Failure if only the user can say where the record's key belongs
+    Event placed(Event event) {
+        try {
+            int count = partitionCount();
+            return choice().placed(event, count, searches && KeyPlacement.needsSearch(event, count));
+        } catch (AmbiguousKey e) {
+            throw ambiguous(e.getMessage()).hint("name its producers' hash", PARTITIONER + " java|librdkafka|sarama");
+        }
+    }
+
+    static Failure ambiguous(String cause) {
+        return Failure.of(Exit.FAILED, "M-2048 AMBIGUOUS_PARTITION", cause);
     }
 
     /// Whether this record of the topic may be one that [#sendCopies] has sent.
     boolean mayBeCopy(Received record) {
         return searches && record.value() == null && record.key() != null
-                && partitioner().partition(record.key(), partitionCount()) != record.partition();
+                && choice().partitioner().partition(record.key(), partitionCount()) != record.partition();
     }
 
     /// The result is complete when the record and its copies are written.
     CompletableFuture<Sent> send(Event event) {
         if (!KeyPlacement.isPlacedByKey(event)) return producer.send(event);
-        KeyPlacement.Choice choice = choice();
-        if (choice.notice() != null && said.add(choice.notice())) {
-            say(choice.notice() + "; " + PARTITIONER + " names another");
+        Event placed = placed(event);
+        if (choice().notice() instanceof String notice && said.add(notice)) {
+            say(notice + "; " + PARTITIONER + " names another");
         }
         CompletableFuture<Sent> copied = sendCopies(event);
-        CompletableFuture<Sent> sent = producer.send(choice.placed(event, partitionCount()));
+        CompletableFuture<Sent> sent = producer.send(placed);
         return copied == null ? sent : both(sent, copied);
     }
 
@@ -98,21 +140,19 @@ final class PlacingProducer {
     /// @return null if there are none, or the record is no tombstone
     CompletableFuture<Sent> sendCopies(Event event) {
         if (!searches || !KeyPlacement.needsSearch(event, partitionCount())) return null;
-        if (searchedBy != partitioner() || System.nanoTime() - searchedNanos > SEARCH_EVERY_NANOS) search();
+        if (searchedBy != choice().partitioner() || System.nanoTime() - searchedNanos > SEARCH_EVERY_NANOS) search();
         List<Event> all = placement.copiesOf(event);
         copies += all.size();
         return all.stream().map(producer::send).reduce(PlacingProducer::both).orElse(null);
     }
 
     private void search() {
-        searchedBy = partitioner();
-        String doubt;
+        searchedBy = choice().partitioner();
         try (Waiting _ = Waiting.tell(terminal, () -> "the search of " + topic + " for the keys of tombstones, which "
                 + NO_SEARCH + " skips")) {
-            doubt = placement.search(searchedBy);
+            placement.search(searchedBy);
         }
         searchedNanos = System.nanoTime();
-        if (doubt != null && said.add(doubt)) say(doubt);
     }
 
     /// Unlike `thenCombine`, this passes a failure on without wrapping it.

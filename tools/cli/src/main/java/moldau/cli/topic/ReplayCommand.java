@@ -36,6 +36,9 @@ import moldau.replay.ReplayRequest.Option;
 public final class ReplayCommand {
     /// A generous `max.request.size`, so that the target topic's own limit decides whether a record is too large.
     private static final String REQUEST_BYTES = Integer.toString(32 << 20);
+    private static final Map<String, Option> OPTIONS = Map.of("--offset", Option.RANGE, "--again", Option.AGAIN,
+            "--by-key", Option.BY_KEY, "--keep-partitions", Option.KEEP_PARTITIONS, "--keep-time", Option.KEEP_TIME,
+            "--overwrite", Option.OVERWRITE, "--allow-unchecked", Option.UNCHECKED);
 
     private ReplayCommand() {}
 
@@ -49,8 +52,11 @@ public final class ReplayCommand {
                 .value("--to", "topic", "the topic to write to (default: the one that each record came from)")
                 .flag("--by-key", "choose partitions by the key's hash, as the target's producers do")
                 .choice("--partitioner", "java|librdkafka|sarama", "like --by-key, with this client's hash")
+                .flag("--keep-partitions", "keep partition numbers in another topic with as many partitions")
                 .flag("--keep-time", "keep the records' timestamps (default: the current time)")
                 .flag("--again", "also send records that an earlier replay has sent")
+                .flag("--overwrite", "also replace newer values and deleted keys in a compacted topic")
+                .flag("--allow-unchecked", "also send dead letters whose original cannot be read")
                 .value("--journal", "topic",
                         "the topic that remembers what was sent (default: " + ReplayRequest.DEFAULT_JOURNAL + ")")
                 .flag("--dry-run", "show what would be sent, and change nothing")
@@ -58,6 +64,7 @@ public final class ReplayCommand {
         if (given == null) return Exit.OK;
         String topic = given.onlyWord("the name of a topic");
         for (String each : List.of(ReadAsOptions.KEY, ReadAsOptions.VALUE)) given.require(each, "--where");
+        for (String each : List.of("--by-key", "--partitioner")) given.exclude("--keep-partitions", each);
         if (given.get("--where", "all").isBlank()) throw given.grammar().misused("--where needs a condition");
         Span span = Span.parse(given.get("--offset", "start"), System.currentTimeMillis(), given.grammar());
         return Session.run(terminal, given, topic, cluster -> {
@@ -113,10 +120,9 @@ public final class ReplayCommand {
             before = Map.of(partitions.getFirst(), offset + 1);
         }
         var options = EnumSet.noneOf(Option.class);
-        if (given.has("--offset")) options.add(Option.RANGE);
-        if (given.has("--again")) options.add(Option.AGAIN);
-        if (given.has("--by-key")) options.add(Option.BY_KEY);
-        if (given.has("--keep-time")) options.add(Option.KEEP_TIME);
+        OPTIONS.forEach((name, option) -> {
+            if (given.has(name)) options.add(option);
+        });
         Predicate<Received> condition = given.has("--where") ? record -> decoding.apply(record) != null : null;
         return new ReplayRequest(topic, from, before, condition, given.get("--group", null), given.get("--to", null),
                 options, KeyPartitioner.named(given.get("--partitioner", "")),
