@@ -51,7 +51,8 @@ record TopicLimits(Map<String, String> settings, long atNanos) {
             } else if (needsKeys && event.key() == null) {
                 misfit = new ProxyError(ProxyError.INVALID, "it has no key, which a compacted topic requires");
             } else if (event.timestampMs() != Event.NOW && !admits(event.timestampMs())) {
-                misfit = new ProxyError(ProxyError.INVALID, "its timestamp is beyond " + BEFORE_MAX + " or " + AFTER_MAX);
+                misfit = new ProxyError(ProxyError.INVALID,
+                        "its timestamp is beyond " + BEFORE_MAX + " or " + AFTER_MAX);
             }
             if (misfit != null) return misfit.at("record " + (i + 1));
         }

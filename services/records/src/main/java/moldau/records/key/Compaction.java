@@ -13,8 +13,8 @@ public enum Compaction {
 
     /// Blocks. It asks for this setting alone, because Moldau's brokers tell that to everybody who may write the topic.
     public static Compaction of(ClusterAdmin admin, String topic) {
-        String policy = CarriedSettings.values(admin.configs()
-                .ofEach(AdminConfigs.TOPIC, List.of(topic), List.of(POLICY)).getOrDefault(topic, List.of())).get(POLICY);
+        var described = admin.configs().ofEach(AdminConfigs.TOPIC, List.of(topic), List.of(POLICY));
+        String policy = CarriedSettings.values(described.getOrDefault(topic, List.of())).get(POLICY);
         return policy == null ? UNKNOWN : policy.contains("compact") ? ON : OFF;
     }
 }
