@@ -118,8 +118,8 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> whyUnreadable(ParsedSchema writer) {
-        return AvroCompatibility.of(schema, ((AvroSchema) writer).schema);
+    public List<Conflict> conflicts(ParsedSchema writer, Comparison comparison) {
+        return AvroCompatibility.of(schema, ((AvroSchema) writer).schema, comparison);
     }
 
     @Override

@@ -1,9 +1,12 @@
 package moldau.records.format;
 
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,212 +14,180 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import moldau.records.json.PlainJson;
 
-/// Finds the incompatibilities of two JSON Schemas: where the reader's rejects a value that the writer's allows. That
-/// cannot be decided in general, so whatever is not provably compatible is reported. As in other registries, `oneOf` is
-/// treated as `anyOf`, and a property with a default may become required.
+/// Finds the incompatibilities of two JSON Schemas: where the reader's rejects a value that the writer's allows, or
+/// gives it another [Meaning]. That cannot be decided in general, so whatever is not provably compatible is reported.
+/// As in other registries, `oneOf` is treated as `anyOf`, and a property with a default may become required.
+///
+/// The rules here look at one pair of schemas, and say what it needs of other pairs. [Claims] decides those.
 final class JsonCompatibility {
-    /// The cost of one comparison in the budget of [JsonEffort].
-    private static final int STEPS_PER_COMPARISON = 5;
-    private static final int DEPTH_MAX = 200;
-    private static final List<String> CHOICES = List.of("anyOf", "oneOf");
-    /// Keywords that are only compared: the reader may drop them, and neither add nor change them.
-    private static final List<String> OPAQUE = List.of("if", "then", "else", "contains", "maxContains", "propertyNames",
-            "unevaluatedProperties", "unevaluatedItems", "$dynamicRef", "$recursiveRef");
-    private static final List<String> DEPENDENCIES = List.of("dependencies", "dependentRequired", "dependentSchemas");
-    private static final List<String> OF_TEXTS = List.of("pattern", "format", "contentEncoding", "contentMediaType");
-    /// Keywords that have their meaning only together, in one schema.
-    private static final List<List<String>> TOGETHER = List.of(List.of("prefixItems", "items", "additionalItems"),
-            List.of("if", "then", "else"), List.of("contains", "minContains", "maxContains"),
-            List.of("minimum", "exclusiveMinimum"), List.of("maximum", "exclusiveMaximum"));
-    /// Keywords that decide which values are valid. All others, such as `description`, are annotations.
-    private static final Set<String> ASSERTIONS = Stream.of(CHOICES, OPAQUE, DEPENDENCIES, OF_TEXTS, List.of("$ref",
-            "allOf", "not", "type", "const", "enum", "multipleOf", "minimum", "exclusiveMinimum", "maximum",
-            "exclusiveMaximum", "minLength", "maxLength", "prefixItems", "items", "additionalItems", "minItems",
-            "maxItems", "uniqueItems", "minContains", "properties", "patternProperties", "additionalProperties",
-            "required", "minProperties", "maxProperties")).flatMap(List::stream).collect(Collectors.toSet());
+    private static final int FAULTS_MAX = 100;
+    /// The cost of looking at a pair in the budget of [JsonEffort], which only choices that multiply can use up.
+    private static final int STEPS_PER_PAIR = 10;
     /// Extracts the literal prefix of an anchored regular expression.
     private static final Pattern BEGINNING = Pattern.compile("\\^(?>([\\w-]*)(?![?*{]))[^|]*");
 
-    /// Pairs of schemas, by identity.
-    private static final class Pairs {
-        private final Map<Object, Set<Object>> all = new IdentityHashMap<>();
+    /// Something that a pair needs. It is met if the reader of one of its ways allows all that the writer does.
+    ///
+    /// @param fault what to report if it is not met; null if the faults of its only way say more
+    private record Need(Iterable<SchemaPair> ways, String fault) {}
 
-        boolean add(Object first, Object second) {
-            return all.computeIfAbsent(first, _ -> Collections.newSetFromMap(new IdentityHashMap<>())).add(second);
-        }
+    private final Comparison comparison;
+    private final JsonSameness sameness = new JsonSameness();
+    private final Claims<SchemaPair> claims =
+            new Claims<>(pair -> needsOf(pair).stream().map(each -> each.ways.iterator()).toList());
+    /// These make the same schema for the same parts, so that a pair is recognized when it comes again.
+    private final Map<Object, JsonKeywords> merged = new IdentityHashMap<>();
+    private final Map<SchemaPair, Object> conjunctions = new HashMap<>();
+    /// For each of the reader's lists of choices, its choices by their outlines.
+    private final Map<List<?>, Map<Object, List<Object>>> outlines = new IdentityHashMap<>();
+    /// The writer's choices that are being merged with the schema around them. They may lead back to it.
+    private final Set<SchemaPair> open = new HashSet<>();
+    /// What was found out about the pair that was looked at last.
+    private List<Need> needs;
+    private List<Conflict> changes;
 
-        void remove(Object first, Object second) {
-            all.get(first).remove(second);
-        }
+    private JsonCompatibility(Comparison comparison) {
+        this.comparison = comparison;
     }
 
-    /// The pairs of schemas that are being compared. Reaching one again means a cycle, which adds no incompatibility.
-    private final Pairs open = new Pairs();
-    private final boolean isLenient;
-    private List<String> found = new ArrayList<>();
-    private int depth;
-
-    private JsonCompatibility(boolean isLenient) {
-        this.isLenient = isLenient;
-    }
-
-    /// @param isLenient whether the writer is trusted to send no property that its schema does not name
-    static List<String> of(Object reader, Object writer, boolean isLenient) {
-        var narrowings = new JsonCompatibility(isLenient);
+    static List<Conflict> of(Object reader, Object writer, Comparison comparison) {
+        var found = new LinkedHashSet<Conflict>();
         try {
-            return JsonEffort.bounded(0, () -> {
-                narrowings.compare(reader, writer, "#");
-                return narrowings.found.stream().distinct().toList();
-            });
+            JsonEffort.bounded(0, () -> new JsonCompatibility(comparison).report(pair(reader, writer, "#"), found));
         } catch (JsonEffort.TooComplex | PatternSyntaxException | StackOverflowError e) {
-            return List.of("#: the schemas are too complex to compare");
+            if (found.stream().allMatch(Conflict::changesValues)) {
+                found.add(Conflict.unreadable("#: the schemas are too complex to compare"));
+            }
         }
+        return List.copyOf(found);
     }
 
-    private void step() {
-        JsonEffort.current().spend(STEPS_PER_COMPARISON);
-        if (depth > DEPTH_MAX) throw new JsonEffort.TooComplex();
+    /// Visits each pair that a reader can meet. Meanings do not decide which of its choices takes a value.
+    private Set<Conflict> report(SchemaPair whole, Set<Conflict> found) {
+        var seen = new HashSet<>(Set.of(whole));
+        var waiting = new ArrayDeque<>(seen);
+        for (int faults = 0; !waiting.isEmpty() && faults < FAULTS_MAX; ) {
+            List<Need> all = needsOf(waiting.poll());
+            found.addAll(changes);
+            for (Need each : all) {
+                SchemaPair way = StreamSupport.stream(each.ways.spliterator(), false)
+                        .filter(it -> each.fault == null || claims.holds(it)).findFirst().orElse(null);
+                if (way == null && found.add(Conflict.unreadable(each.fault))) faults++;
+                if (way != null && seen.add(way)) waiting.add(way);
+            }
+        }
+        return found;
+    }
+
+    private List<Need> needsOf(SchemaPair pair) {
+        JsonEffort.current().spend(STEPS_PER_PAIR);
+        needs = new ArrayList<>();
+        changes = new ArrayList<>();
+        Object reader = pair.first();
+        Object writer = pair.second();
+        if (Boolean.FALSE.equals(writer) || Boolean.TRUE.equals(reader) || sameness.areSame(reader, writer)) {
+            return needs;
+        }
+        if (Boolean.FALSE.equals(reader)) fault(pair.path() + ": the writer allows this, but the reader does not");
+        else byChoices(unmet(JsonKeywords.of(reader), JsonKeywords.of(writer)), merged(writer), pair.path());
+        return needs;
+    }
+
+    /// Pairs what mere references lead to, so that an entity is compared once, however many links it has.
+    private static SchemaPair pair(Object reader, Object writer, String path) {
+        JsonDocuments.Pointer ofReader = JsonKeywords.of(reader).onlyPointer();
+        JsonDocuments.Pointer ofWriter = JsonKeywords.of(writer).onlyPointer();
+        return new SchemaPair(ofReader == null ? reader : ofReader.target, ofWriter == null ? writer : ofWriter.target,
+                ofReader == null ? path : ofReader.ref);
     }
 
     private void compare(Object reader, Object writer, String path) {
-        step();
-        if (Boolean.FALSE.equals(writer) || Boolean.TRUE.equals(reader) || asksTheSame(reader, writer)) return;
-        if (Boolean.FALSE.equals(reader)) {
-            found.add(path + ": the writer allows this, but the reader does not");
-        } else if (open.add(reader, writer)) {
-            depth++;
-            byChoices(unmet(JsonKeywords.of(reader), JsonKeywords.of(writer)), merged(JsonKeywords.of(writer)),
-                    path);
-            depth--;
-            open.remove(reader, writer);
-        }
+        if (!Boolean.TRUE.equals(reader)) needs.add(new Need(List.of(pair(reader, writer, path)), null));
     }
 
-    private boolean allows(Runnable comparison) {
-        List<String> outer = found;
-        found = new ArrayList<>();
-        comparison.run();
-        boolean allows = found.isEmpty();
-        found = outer;
-        return allows;
+    private void fault(String text) {
+        needs.add(new Need(List.of(), text));
     }
 
     /// The reader without the parts that the writer has too. Merging the writer's parts would lose some of them.
     private JsonKeywords unmet(JsonKeywords reader, JsonKeywords writer) {
         List<?> parts = reader.list("allOf");
         List<?> unmet = parts.stream()
-                .filter(part -> writer.list("allOf").stream().noneMatch(each -> asksTheSame(part, each))).toList();
+                .filter(part -> writer.list("allOf").stream().noneMatch(each -> sameness.areSame(part, each))).toList();
         return unmet.size() == parts.size() ? reader : reader.with("allOf", unmet);
     }
 
-    /// Whether two schemas, or two lists of them, differ in annotations at most.
-    private boolean asksTheSame(Object one, Object other) {
-        return asksTheSame(one, other, new Pairs());
+    /// Merges a writer's schema with its `allOf` and `$ref` parts.
+    private JsonKeywords merged(Object writer) {
+        JsonKeywords own = JsonKeywords.of(writer);
+        if (own.parts().isEmpty()) return own;
+        return merged.computeIfAbsent(writer, _ -> JsonDrafts.withParts(own.all()).stream()
+                .map(each -> each.without("$ref").without("allOf")).reduce(this::both).orElseThrow());
     }
 
-    private boolean asksTheSame(Object one, Object other, Pairs seen) {
-        step();
-        return switch (one) {
-            case JsonDocuments.Pointer a when other instanceof JsonDocuments.Pointer b ->
-                    !seen.add(a.target, b.target) || asksTheSame(a.target, b.target, seen);
-            case Map<?, ?> a when other instanceof Map<?, ?> b -> assertions(a).equals(assertions(b))
-                    && assertions(a).stream().allMatch(it -> isSameKeyword(it, a.get(it), b.get(it), seen));
-            case Map<?, ?> a -> Boolean.TRUE.equals(other) && assertions(a).isEmpty();
-            case Boolean a when other instanceof Map<?, ?> b -> a && assertions(b).isEmpty();
-            case List<?> a when other instanceof List<?> b -> areSame(a, b, (x, y) -> asksTheSame(x, y, seen));
-            case null, default -> same(one, other);
-        };
-    }
-
-    private static Set<Object> assertions(Map<?, ?> schema) {
-        return schema.keySet().stream().filter(ASSERTIONS::contains).collect(Collectors.toSet());
-    }
-
-    /// Compares one keyword's values. Inside `const` and `enum`, and as a property's name, a key such as `description`
-    /// is significant and not an annotation.
-    private boolean isSameKeyword(Object keyword, Object one, Object other, Pairs seen) {
-        if (keyword.equals("const") || keyword.equals("enum")) return same(one, other);
-        boolean hasNames = keyword.equals("properties") || keyword.equals("patternProperties")
-                || DEPENDENCIES.contains(keyword);
-        return hasNames && one instanceof Map<?, ?> a && other instanceof Map<?, ?> b
-                ? areSame(a, b, (x, y) -> asksTheSame(x, y, seen)) : asksTheSame(one, other, seen);
-    }
-
-    private boolean same(Object one, Object other) {
-        step();
-        return switch (one) {
-            case Map<?, ?> a when other instanceof Map<?, ?> b -> areSame(a, b, this::same);
-            case List<?> a when other instanceof List<?> b -> areSame(a, b, this::same);
-            case BigDecimal a when other instanceof BigDecimal b -> a.compareTo(b) == 0;
-            case null, default -> Objects.equals(one, other);
-        };
-    }
-
-    private static boolean areSame(Map<?, ?> a, Map<?, ?> b, BiPredicate<Object, Object> same) {
-        return a.keySet().equals(b.keySet()) && a.keySet().stream().allMatch(it -> same.test(a.get(it), b.get(it)));
-    }
-
-    private static boolean areSame(List<?> a, List<?> b, BiPredicate<Object, Object> same) {
-        boolean areSame = a.size() == b.size();
-        for (int i = 0; areSame && i < a.size(); i++) areSame = same.test(a.get(i), b.get(i));
-        return areSame;
-    }
-
-    /// Merges a writer's schema with its `allOf` and `$ref` parts. If two have the same keyword, only one is kept, so
-    /// the result allows at least the same values.
-    private JsonKeywords merged(JsonKeywords writer) {
-        if (writer.parts().isEmpty()) return writer;
-        depth++;
-        step();
-        JsonKeywords whole = writer.without("$ref").without("allOf");
-        for (Object each : writer.parts()) whole = both(whole, merged(JsonKeywords.of(each)));
-        depth--;
-        return whole;
-    }
-
-    private static JsonKeywords both(JsonKeywords first, JsonKeywords second) {
+    /// Merges two schemas. If they have the same keyword, only one is kept, so the result allows at least the values
+    /// that fit both.
+    private JsonKeywords both(JsonKeywords first, JsonKeywords second) {
         var all = new LinkedHashMap<>(second.all());
-        for (List<String> each : TOGETHER) {
+        for (List<String> each : JsonKeywords.TOGETHER) {
             if (each.stream().anyMatch(first.all()::containsKey)) all.keySet().removeAll(each);
         }
         if (!first.map("patternProperties").isEmpty() && !second.map("patternProperties").isEmpty()) {
             all.remove("additionalProperties");
         }
         all.putAll(first.all());
+        // The title beside a type may name a logical type, and any other is for people.
+        if (!first.all().containsKey("type") && second.all().containsKey("type")) {
+            all.put("title", second.all().get("title"));
+        }
         var properties = new LinkedHashMap<>(second.map("properties"));
-        first.map("properties").forEach((name, schema) -> properties.merge(name, schema,
-                (one, other) -> Map.of("allOf", List.of(other, one))));
+        first.map("properties").forEach((name, schema) -> properties.merge(name, schema, this::conjunction));
         var required = new ArrayList<Object>(first.list("required"));
         required.addAll(second.list("required"));
         return new JsonKeywords(all).with("properties", properties).with("required", required);
     }
 
+    /// A schema for the values that fit both. No part comes twice, or recursive schemas would nest these for ever.
+    private Object conjunction(Object one, Object other) {
+        if (JsonDrafts.withParts(JsonKeywords.of(one).all()).stream().anyMatch(each -> each.all() == other)) return one;
+        return conjunctions.computeIfAbsent(new SchemaPair(one, other, null),
+                _ -> Map.of("allOf", List.of(other, one)));
+    }
+
     /// Each choice of the writer must be allowed, and by some choice of the reader.
     private void byChoices(JsonKeywords reader, JsonKeywords writer, String path) {
-        for (String keyword : CHOICES) {
+        for (String keyword : JsonKeywords.CHOICES) {
             if (!writer.all().containsKey(keyword)) continue;
+            JsonKeywords around = writer.without(keyword);
             for (Object each : choicesNotShared(reader, writer, keyword)) {
-                if (Boolean.FALSE.equals(each) || !open.add(reader.all(), each)) continue;
-                byChoices(reader, both(merged(JsonKeywords.of(each)), writer.without(keyword)), path);
-                open.remove(reader.all(), each);
+                var choice = new SchemaPair(reader.all(), each, path);
+                if (around.assertions().isEmpty()) {
+                    compare(reader.all(), each, path);
+                } else if (!Boolean.FALSE.equals(each) && open.add(choice)) {
+                    JsonEffort.current().spend(STEPS_PER_PAIR);
+                    byChoices(reader, both(merged(each), around), path);
+                    open.remove(choice);
+                }
             }
             return;
         }
-        for (Object each : reader.parts()) compare(each, writer.all(), path);
-        for (String keyword : CHOICES) {
+        for (Object each : reader.list("allOf")) compare(each, writer.all(), path);
+        if (reader.all().get("$ref") instanceof JsonDocuments.Pointer it) compare(it.target, writer.all(), it.ref);
+        for (String keyword : JsonKeywords.CHOICES) {
             if (!reader.all().containsKey(keyword)) continue;
             for (Object type : writer.types()) {
-                Object typed = writer.with("type", type).all();
-                if (reader.list(keyword).stream().anyMatch(each -> allows(() -> compare(each, typed, path)))) continue;
-                found.add(path + ": no alternative of the reader's " + keyword + " accepts every " + type + " that the"
-                        + " writer allows");
+                Object typed = (type.equals(writer.all().get("type")) ? writer : writer.with("type", type)).all();
+                Iterable<SchemaPair> ways =
+                        () -> likelyFirst(reader.list(keyword), typed).map(each -> pair(each, typed, path)).iterator();
+                needs.add(new Need(ways, path + ": no alternative of the reader's " + keyword + " accepts every " + type
+                        + " that the writer allows"));
             }
         }
         byKeywords(reader, writer, path);
@@ -225,19 +196,39 @@ final class JsonCompatibility {
     /// Where two schemas differ only in their choices, those that the reader has too need no further comparison. An
     /// enum whose values have titles is written as thousands of choices.
     private List<?> choicesNotShared(JsonKeywords reader, JsonKeywords writer, String keyword) {
-        if (!asksTheSame(reader.without(keyword).all(), writer.without(keyword).all())) return writer.list(keyword);
-        Map<Object, List<Object>> alike = reader.list(keyword).stream().collect(Collectors.groupingBy(this::outline));
-        return writer.list(keyword).stream().filter(each -> alike.getOrDefault(outline(each), List.of()).stream()
-                .noneMatch(other -> asksTheSame(other, each))).toList();
+        List<?> choices = writer.list(keyword);
+        if (!sameness.areSame(reader.without(keyword).all(), writer.without(keyword).all())) return choices;
+        return choices.stream().filter(each -> alike(reader.list(keyword), outlines(each).getFirst())
+                .stream().noneMatch(other -> sameness.areSame(other, each))).toList();
     }
 
-    /// Returns a grouping key that is equal for schemas with the same constraints, and differs for most others.
-    private Object outline(Object schema) {
-        JsonKeywords keywords = JsonKeywords.of(schema);
-        if (keywords.all().get("$ref") instanceof JsonDocuments.Pointer it) keywords = JsonKeywords.of(it.target);
-        var properties = new LinkedHashMap<String, Object>(keywords.map("properties"));
-        properties.replaceAll((_, each) -> comparable(JsonKeywords.of(each).values()));
-        return Arrays.asList(comparable(keywords.values()), properties);
+    /// Returns all choices, after those that look like the writer's schema, so that the first try is mostly the last.
+    private Stream<Object> likelyFirst(List<?> choices, Object writer) {
+        return Stream.concat(outlines(writer).stream().map(each -> alike(choices, each).stream())
+                .reduce(Stream::concat).orElseThrow(), choices.stream());
+    }
+
+    private List<Object> alike(List<?> choices, Object outline) {
+        return outlines.computeIfAbsent(choices, _ -> {
+            var all = new HashMap<Object, List<Object>>();
+            for (Object each : choices) {
+                for (Object key : outlines(each)) all.computeIfAbsent(key, _ -> new ArrayList<>()).add(each);
+            }
+            return all;
+        }).getOrDefault(outline, List.of());
+    }
+
+    /// Returns two grouping keys. The first is equal for schemas with the same constraints, and differs for most
+    /// others. The second has only what tells choices apart, and stays equal when a schema gains a property.
+    private List<Object> outlines(Object schema) {
+        JsonKeywords keywords = merged(schema);
+        var properties = new HashMap<String, Object>(keywords.map("properties"));
+        properties.replaceAll((_, each) -> JsonSameness.comparable(JsonKeywords.of(each).values()));
+        var listed = new HashMap<>(properties);
+        listed.values().removeIf(Objects::isNull);
+        Object kind = listed.isEmpty() ? keywords.all().get("title") : listed;
+        return List.of(Arrays.asList(JsonSameness.comparable(keywords.values()), properties, keywords.notes()),
+                Collections.singletonList(kind));
     }
 
     private void byKeywords(JsonKeywords reader, JsonKeywords writer, String path) {
@@ -245,68 +236,63 @@ final class JsonCompatibility {
         for (Object each : types) {
             boolean isAllowed = reader.types().contains(each)
                     || "integer".equals(each) && reader.types().contains("number");
-            if (!isAllowed) found.add(path + ": the writer allows the type " + each + ", but the reader does not");
+            if (!isAllowed) fault(path + ": the writer allows the type " + each + ", but the reader does not");
+            else if (reader.all().containsKey("type")) meaning(reader, writer, each, path);
         }
         values(reader.values(), writer.values(), path);
         if (reader.all().containsKey("const")) values(reader.without("const").values(), writer.values(), path);
         if (types.contains("string")) {
             sizes(reader, writer, "Length", path);
-            for (String each : OF_TEXTS) kept(each, reader.all(), writer.all(), path);
+            for (String each : JsonKeywords.OF_TEXTS) kept(each, reader.all(), writer.all(), path);
         }
         if (types.contains("number") || types.contains("integer")) numbers(reader, writer, path);
         if (types.contains("array")) arrays(reader, writer, path);
         if (types.contains("object")) objects(reader, writer, path);
-        for (String each : OPAQUE) kept(each, reader.all(), writer.all(), path);
+        for (String each : JsonKeywords.OPAQUE) kept(each, reader.all(), writer.all(), path);
         Object excluded = reader.all().get("not");
-        if (excluded != null && !allows(() -> compare(writer.all().getOrDefault("not", false), excluded, path))) {
-            found.add(path + ": the reader's 'not' excludes more values than the writer's");
+        if (excluded != null) {
+            needs.add(new Need(List.of(pair(writer.all().getOrDefault("not", false), excluded, path)),
+                    path + ": the reader's 'not' excludes more values than the writer's"));
         }
     }
 
+    private void meaning(JsonKeywords reader, JsonKeywords writer, Object type, String path) {
+        // An integer stays as it is in a plain number, but not in one of Connect's floats.
+        boolean isPlain = reader.notes().stream().allMatch(Objects::isNull);
+        Meaning read = reader.meaning(isPlain || reader.types().contains(type) ? type : "number");
+        Meaning written = writer.meaning(type);
+        if (!read.keeps(written)) changes.add(comparison.change(path, path, read.changeOf(written)));
+    }
+
     private void kept(String keyword, Map<String, Object> reader, Map<String, Object> writer, String path) {
-        if (reader.containsKey(keyword) && !asksTheSame(reader.get(keyword), writer.get(keyword))) {
-            found.add(path + ": '" + keyword + "' is " + (writer.containsKey(keyword) ? "different" : "new"));
+        if (reader.containsKey(keyword) && !sameness.areSame(reader.get(keyword), writer.get(keyword))) {
+            fault(path + ": '" + keyword + "' is " + (writer.containsKey(keyword) ? "different" : "new"));
         }
     }
 
     private void values(List<?> allowed, List<?> written, String path) {
         if (allowed == null) return;
         if (written == null) {
-            found.add(path + ": the reader allows only listed values, but the writer allows any value");
+            fault(path + ": the reader allows only listed values, but the writer allows any value");
             return;
         }
-        Set<Object> known = allowed.stream().map(this::comparable).collect(Collectors.toSet());
+        Set<Object> known = allowed.stream().map(JsonSameness::comparable).collect(Collectors.toSet());
         for (Object value : written) {
-            if (known.contains(comparable(value))) continue;
-            found.add(path + ": the writer allows " + PlainJson.write(value) + ", but the reader does not");
+            if (known.contains(JsonSameness.comparable(value))) continue;
+            fault(path + ": the writer allows " + PlainJson.write(value) + ", but the reader does not");
         }
-    }
-
-    /// Returns a canonical form of a value for hashing, so that long enums need not be compared pairwise.
-    private Object comparable(Object value) {
-        step();
-        return switch (value) {
-            case BigDecimal number -> number.stripTrailingZeros();
-            case List<?> list -> list.stream().map(this::comparable).toList();
-            case Map<?, ?> map -> {
-                var each = new LinkedHashMap<Object, Object>(map);
-                each.replaceAll((_, below) -> comparable(below));
-                yield each;
-            }
-            case null, default -> value;
-        };
     }
 
     /// @param of what follows `min` and `max` in the keywords
     private void sizes(JsonKeywords reader, JsonKeywords writer, String of, String path) {
         BigDecimal most = reader.number("max" + of);
         if (most != null && (writer.number("max" + of) == null || most.compareTo(writer.number("max" + of)) < 0)) {
-            found.add(path + ": the reader's max" + of + " " + most + " is lower than the writer allows");
+            fault(path + ": the reader's max" + of + " " + most + " is lower than the writer allows");
         }
         BigDecimal least = reader.number("min" + of);
         if (least != null && least.compareTo(Objects.requireNonNullElse(writer.number("min" + of), BigDecimal.ZERO))
                 > 0) {
-            found.add(path + ": the reader's min" + of + " " + least + " is higher than the writer requires");
+            fault(path + ": the reader's min" + of + " " + least + " is higher than the writer requires");
         }
     }
 
@@ -317,7 +303,7 @@ final class JsonCompatibility {
             if (allowed == null) continue;
             int room = written == null ? -1 : sign * allowed.number().compareTo(written.number());
             if (room < 0 || room == 0 && allowed.isExcluded() && !written.isExcluded()) {
-                found.add(path + ": the reader's " + (sign > 0 ? "maximum " : "minimum ") + allowed.number()
+                fault(path + ": the reader's " + (sign > 0 ? "maximum " : "minimum ") + allowed.number()
                         + " excludes numbers that the writer allows");
             }
         }
@@ -325,7 +311,7 @@ final class JsonCompatibility {
         BigDecimal step = writer.number("multipleOf");
         if (step == null && !writer.types().contains("number")) step = BigDecimal.ONE;
         if (factor != null && factor.signum() > 0 && (step == null || step.remainder(factor).signum() != 0)) {
-            found.add(path + ": the writer allows numbers that are not a multiple of " + factor);
+            fault(path + ": the writer allows numbers that are not a multiple of " + factor);
         }
     }
 
@@ -333,7 +319,7 @@ final class JsonCompatibility {
         sizes(reader, writer, "Items", path);
         if (Boolean.TRUE.equals(reader.all().get("uniqueItems"))) kept("uniqueItems", reader.all(), writer.all(), path);
         if (reader.all().containsKey("contains") && reader.leastContained().compareTo(writer.leastContained()) > 0) {
-            found.add(path + ": the reader's 'contains' requires items that the writer does not require");
+            fault(path + ": the reader's 'contains' requires items that the writer does not require");
         }
         int named = Math.max(reader.tuple().size(), writer.tuple().size());
         for (int i = 0; i <= named; i++) {
@@ -346,7 +332,7 @@ final class JsonCompatibility {
         for (Object name : reader.list("required")) {
             boolean hasDefault = JsonKeywords.of(reader.map("properties").get(name)).all().containsKey("default");
             if (hasDefault || writer.list("required").contains(name)) continue;
-            found.add(path + ": the reader requires '" + name + "' and has no default for it, but the writer may omit"
+            fault(path + ": the reader requires '" + name + "' and has no default for it, but the writer may omit"
                     + " it");
         }
         var names = new LinkedHashSet<>(reader.map("properties").keySet());
@@ -366,7 +352,7 @@ final class JsonCompatibility {
             });
         }
         compare(reader.others(), writer.others(), path + "/additionalProperties");
-        for (String keyword : DEPENDENCIES) {
+        for (String keyword : JsonKeywords.DEPENDENCIES) {
             for (String name : reader.map(keyword).keySet()) {
                 kept(name, reader.map(keyword), writer.map(keyword), path + "/" + keyword);
             }
@@ -374,8 +360,8 @@ final class JsonCompatibility {
     }
 
     /// Whether it is plain that no name fits both patterns.
-    private boolean areApart(String pattern, String other) {
-        step();
+    private static boolean areApart(String pattern, String other) {
+        JsonEffort.current().spend(1);
         var one = BEGINNING.matcher(pattern);
         var two = BEGINNING.matcher(other);
         return one.matches() && two.matches() && !one.group(1).startsWith(two.group(1))
@@ -388,10 +374,10 @@ final class JsonCompatibility {
         boolean isOpen = !writer.map("properties").containsKey(name) && written.equals(List.of(true));
         for (Object each : reader.property(name)) {
             if (!isOpen) {
-                compare(each, written.size() == 1 ? written.getFirst() : Map.of("allOf", written), path);
-            } else if (!isLenient && !allows(() -> compare(each, true, path))) {
-                found.add(path + ": the writer allows any value for this property, because its additionalProperties is"
-                        + " not false");
+                compare(each, written.reversed().stream().reduce(this::conjunction).orElseThrow(), path);
+            } else if (!comparison.isLenient()) {
+                needs.add(new Need(List.of(pair(each, true, path)), path + ": the writer allows any value for this"
+                        + " property, because its additionalProperties is not false"));
             }
         }
     }

@@ -29,9 +29,11 @@ final class JsonDocuments {
     /// A resolved `$ref`, which replaces its text in the tree. It is compared by identity, because schemas can be
     /// cyclic.
     static final class Pointer {
+        final String ref;
         final Object target;
 
-        Pointer(Object target) {
+        Pointer(String ref, Object target) {
+            this.ref = ref;
             this.target = target;
         }
     }
@@ -58,7 +60,9 @@ final class JsonDocuments {
         for (Object each : trees.values()) {
             String draft = String.valueOf(JsonKeywords.of(each).all().get("$schema"));
             walk(each, each, (schema, home) -> {
-                if (schema.get("$ref") instanceof String ref) schema.put("$ref", new Pointer(follow(ref, home, each)));
+                if (schema.get("$ref") instanceof String ref) {
+                    schema.put("$ref", new Pointer(ref, follow(ref, home, each)));
+                }
                 all.add(Map.entry(schema, draft));
             });
         }

@@ -72,7 +72,7 @@ final class JsonDrafts {
 
     /// Returns the schema, followed by all that it includes through `allOf` and `$ref`. Stops once there are more than
     /// [#PARTS_MAX].
-    private static List<JsonKeywords> withParts(Map<String, Object> schema) {
+    static List<JsonKeywords> withParts(Map<String, Object> schema) {
         var parts = new ArrayList<>(List.of(new JsonKeywords(schema)));
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         seen.add(schema);

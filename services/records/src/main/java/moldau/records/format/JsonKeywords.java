@@ -2,14 +2,35 @@ package moldau.records.format;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.records.json.JsonFields;
 
 /// Reads the constraints of one JSON Schema, hiding the differences between drafts.
 record JsonKeywords(Map<String, Object> all) {
+    static final List<String> CHOICES = List.of("anyOf", "oneOf");
+    /// Keywords that are only compared: the reader may drop them, and neither add nor change them.
+    static final List<String> OPAQUE = List.of("if", "then", "else", "contains", "maxContains", "propertyNames",
+            "unevaluatedProperties", "unevaluatedItems", "$dynamicRef", "$recursiveRef");
+    static final List<String> DEPENDENCIES = List.of("dependencies", "dependentRequired", "dependentSchemas");
+    static final List<String> OF_TEXTS = List.of("pattern", "format", "contentEncoding", "contentMediaType");
+    /// Keywords that have their meaning only together, in one schema.
+    static final List<List<String>> TOGETHER = List.of(List.of("prefixItems", "items", "additionalItems"),
+            List.of("if", "then", "else"), List.of("contains", "minContains", "maxContains"),
+            List.of("minimum", "exclusiveMinimum"), List.of("maximum", "exclusiveMaximum"));
+    /// Keywords that decide which values are valid. All others, such as `description`, are annotations.
+    private static final Set<String> ASSERTIONS = Stream.of(CHOICES, OPAQUE, DEPENDENCIES, OF_TEXTS, List.of("$ref",
+            "allOf", "not", "type", "const", "enum", "multipleOf", "minimum", "exclusiveMinimum", "maximum",
+            "exclusiveMaximum", "minLength", "maxLength", "prefixItems", "items", "additionalItems", "minItems",
+            "maxItems", "uniqueItems", "minContains", "properties", "patternProperties", "additionalProperties",
+            "required", "minProperties", "maxProperties")).flatMap(List::stream).collect(Collectors.toSet());
     private static final List<String> TYPES = List.of("null", "boolean", "number", "string", "array", "object");
 
     /// A numeric minimum or maximum, which may be exclusive.
@@ -31,6 +52,30 @@ record JsonKeywords(Map<String, Object> all) {
     /// Returns a numeric keyword's value, or null if it is absent.
     BigDecimal number(String keyword) {
         return all.get(keyword) instanceof BigDecimal number ? number : null;
+    }
+
+    Set<String> assertions() {
+        return all.keySet().stream().filter(ASSERTIONS::contains).collect(Collectors.toSet());
+    }
+
+    /// The annotations with which Connect's converters say what a value means. Each may be null.
+    List<Object> notes() {
+        return Arrays.asList(LogicalType.named(String.valueOf(all.get("title"))), all.get(ConnectMetadata.TYPE),
+                all.get(ConnectMetadata.PARAMETERS));
+    }
+
+    /// What its values of one type mean. A `format` is left out, because it is compared as a constraint.
+    Meaning meaning(Object type) {
+        var own = new HashMap<>(Map.of("type", type));
+        for (String each : List.of("title", ConnectMetadata.TYPE, ConnectMetadata.PARAMETERS)) {
+            if (all.containsKey(each)) own.put(each, all.get(each));
+        }
+        return Meaning.of(new JsonSchemaTypes().declaration(own));
+    }
+
+    /// Returns its `$ref` if it asks for nothing else, and otherwise null.
+    JsonDocuments.Pointer onlyPointer() {
+        return all.get("$ref") instanceof JsonDocuments.Pointer pointer && assertions().size() == 1 ? pointer : null;
     }
 
     /// The schemas that a value must fit as well.
@@ -107,7 +152,7 @@ record JsonKeywords(Map<String, Object> all) {
         if (map("properties").containsKey(name)) schemas.add(map("properties").get(name));
         map("patternProperties").forEach((pattern, schema) -> {
             JsonEffort.current().spend(pattern.length());
-            if (JsonEffort.pattern(pattern).matches(name)) schemas.add(schema);
+            if (new JsonPattern(pattern).matches(name)) schemas.add(schema);
         });
         return schemas.isEmpty() ? List.of(others()) : schemas;
     }

@@ -55,7 +55,7 @@ final class JsonSchema implements ParsedSchema {
         return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7,
                 builder -> builder.dialectRegistry(JsonDialects.ALL).schemaLoader(new ReferencesOnly(documents))
                         .schemaRegistryConfig(SchemaRegistryConfig.builder()
-                                .regularExpressionFactory(JsonEffort::pattern).build()));
+                                .regularExpressionFactory(JsonPattern::new).build()));
     }
 
     /// Lets the validator load only the schema's references and the drafts. Its default loader would also read URLs and
@@ -129,8 +129,8 @@ final class JsonSchema implements ParsedSchema {
         } catch (JsonEffort.TooComplex e) {
             throw new IllegalArgumentException("validating the value against the schema takes too many steps");
         } catch (StackOverflowError e) {
-            throw new IllegalArgumentException(
-                    "the schema refers to itself endlessly, or a string is too long for its regular expression");
+            throw new IllegalArgumentException("the schema refers to itself endlessly, or a string is too long for its"
+                    + " format");
         }
     }
 
@@ -158,13 +158,8 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> whyUnreadable(ParsedSchema writer) {
-        return whyUnreadable(writer, false);
-    }
-
-    @Override
-    public List<String> whyUnreadable(ParsedSchema writer, boolean isLenient) {
-        return JsonCompatibility.of(documents.root(), ((JsonSchema) writer).documents.root(), isLenient);
+    public List<Conflict> conflicts(ParsedSchema writer, Comparison comparison) {
+        return JsonCompatibility.of(documents.root(), ((JsonSchema) writer).documents.root(), comparison);
     }
 
     @Override

@@ -44,15 +44,10 @@ public interface ParsedSchema {
     /// usable.
     default void checkNew() {}
 
-    /// Why a reader of this schema cannot read all that a writer of the other one may write; empty if it can.
+    /// Why a reader of this schema does not get each value as a writer of the other one means it; empty if it does.
     ///
     /// @param writer of the same type
-    List<String> whyUnreadable(ParsedSchema writer);
-
-    /// @param isLenient whether a JSON writer is trusted to send no property that its schema does not name
-    default List<String> whyUnreadable(ParsedSchema writer, boolean isLenient) {
-        return whyUnreadable(writer);
-    }
+    List<Conflict> conflicts(ParsedSchema writer, Comparison comparison);
 
     /// The full name of its record or first message, or its title; null if it has none.
     String recordName();

@@ -1,49 +1,84 @@
 package moldau.records.format;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.Type;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Function;
 
 /// Where a reader's `.proto` file loses or misreads what a writer's may write, by the rules of Protobuf's guide on
-/// updating a message.
+/// updating a message. Of the changes that the guide calls compatible, only those pass that keep each value.
 final class ProtoCompatibility {
-    private final List<String> found = new ArrayList<>();
-    private final Set<List<Descriptor>> compared = new HashSet<>();
+    /// The changes of a type that keep each value, from the writer's to the reader's.
+    private static final Set<List<Type>> WIDENINGS = Set.of(List.of(Type.INT32, Type.INT64),
+            List.of(Type.UINT32, Type.UINT64), List.of(Type.UINT32, Type.INT64), List.of(Type.SINT32, Type.SINT64),
+            List.of(Type.STRING, Type.BYTES));
+
+    private final ProtoFile readersFile;
+    private final ProtoFile writersFile;
+    private final Comparison comparison;
+    private final List<Conflict> found = new ArrayList<>();
+    /// Pairs of messages and of enums.
+    private final Set<List<?>> compared = new HashSet<>();
     /// The pairs of messages still to compare. A queue replaces recursion, which a long chain of messages could
     /// overflow.
     private final Queue<List<Descriptor>> waiting = new ArrayDeque<>();
 
-    private ProtoCompatibility() {}
+    private ProtoCompatibility(ProtoFile readersFile, ProtoFile writersFile, Comparison comparison) {
+        this.readersFile = readersFile;
+        this.writersFile = writersFile;
+        this.comparison = comparison;
+    }
 
-    static List<String> of(FileDescriptor reader, FileDescriptor writer) {
+    static List<Conflict> of(ProtoFile read, ProtoFile written, Comparison comparison) {
+        FileDescriptor reader = read.linked();
+        FileDescriptor writer = written.linked();
         if (!reader.getPackage().equals(writer.getPackage())) {
-            return List.of("the package '" + writer.getPackage() + "' was renamed to '" + reader.getPackage() + "'");
+            return List.of(Conflict.unreadable(
+                    "the package '" + writer.getPackage() + "' was renamed to '" + reader.getPackage() + "'"));
         }
-        var breaks = new ProtoCompatibility();
-        breaks.messages(reader::findMessageTypeByName, writer.getMessageTypes());
+        var breaks = new ProtoCompatibility(read, written, comparison);
+        breaks.messages(reader.getMessageTypes(), writer.getMessageTypes());
         for (List<Descriptor> pair; (pair = breaks.waiting.poll()) != null; ) breaks.fields(pair.get(0), pair.get(1));
         return breaks.found;
     }
 
-    private void messages(Function<String, Descriptor> read, List<Descriptor> written) {
-        for (Descriptor writer : written) {
-            if (writer.getOptions().getMapEntry()) continue;
-            Descriptor reader = read.apply(writer.getName());
-            if (reader == null) {
-                found.add(writer.getFullName() + ": the reader's schema does not have this message");
+    /// The entry types of maps have no position here, because serializers disagree on whether they count.
+    private void messages(List<Descriptor> ofReader, List<Descriptor> ofWriter) {
+        var positions = new HashMap<String, Integer>();
+        List<Descriptor> readers = declared(ofReader);
+        for (Descriptor each : readers) positions.put(each.getName(), positions.size());
+        int position = 0;
+        for (Descriptor writer : declared(ofWriter)) {
+            Integer now = positions.get(writer.getName());
+            if (now == null) {
+                found.add(Conflict.unreadable(
+                        writer.getFullName() + ": the reader's schema does not have this message"));
             } else {
-                message(reader, writer);
-                messages(reader::findNestedTypeByName, writer.getNestedTypes());
+                if (now != position) {
+                    change(writer, writer, "records name this message by its position, which is " + (position + 1)
+                            + " for the writer and " + (now + 1) + " for the reader, so add new messages at the end");
+                }
+                message(readers.get(now), writer);
+                messages(readers.get(now).getNestedTypes(), writer.getNestedTypes());
             }
+            position++;
         }
+    }
+
+    private static List<Descriptor> declared(List<Descriptor> messages) {
+        return messages.stream().filter(each -> !each.getOptions().getMapEntry()).toList();
     }
 
     private void message(Descriptor reader, Descriptor writer) {
@@ -57,6 +92,8 @@ final class ProtoCompatibility {
                 add(each, "is required by the reader, but the writer may omit it");
             }
             if (written != null) field(each, written);
+            FieldDescriptor named = writer.findFieldByName(each.getName());
+            if (named != null && named != written) renumbered(each, each.getNumber(), named.getNumber());
         }
         for (FieldDescriptor each : writer.getFields()) {
             if (reader.findFieldByNumber(each.getNumber()) != null) continue;
@@ -85,8 +122,8 @@ final class ProtoCompatibility {
             if (written == null) continue;
             independent.add(written.getRealContainingOneof() == null ? written : written.getRealContainingOneof());
         }
-        if (independent.size() > 1) found.add(
-                reader.getFullName() + ": the reader's oneof has fields that the writer may set together");
+        if (independent.size() > 1) found.add(Conflict.unreadable(
+                reader.getFullName() + ": the reader's oneof has fields that the writer may set together"));
     }
 
     private void field(FieldDescriptor reader, FieldDescriptor writer) {
@@ -98,27 +135,83 @@ final class ProtoCompatibility {
         if (isRenamed || encoding(reader) != encoding(writer)) {
             add(reader, "is written as " + ProtoNormalForm.type(writer) + " and read as "
                     + ProtoNormalForm.type(reader));
-        } else if (isMessage) {
-            message(reader.getMessageType(), writer.getMessageType());
-        } else if (reader.isRepeated() != writer.isRepeated() && encoding(reader) != FieldDescriptor.Type.BYTES) {
+        } else if (reader.isRepeated() != writer.isRepeated() && !isMessage && encoding(reader) != Type.BYTES) {
             // Repeated numbers are packed, so they look like bytes to a reader that expects a single number.
             add(reader, "is repeated in only one of the schemas");
+        } else {
+            if (isMessage) message(reader.getMessageType(), writer.getMessageType());
+            if (reader.getType() == Type.ENUM && writer.getType() == Type.ENUM) {
+                values(reader.getEnumType(), writer.getEnumType());
+            }
+            if (changeOf(reader, writer) instanceof String how) change(reader, writer, how);
         }
     }
 
+    /// Says how the values of a field change although its encoding stays; null if they do not.
+    private String changeOf(FieldDescriptor reader, FieldDescriptor writer) {
+        if (reader.getType() != writer.getType() && !WIDENINGS.contains(List.of(writer.getType(), reader.getType()))) {
+            return "values that are written as " + ProtoNormalForm.type(writer) + " would be read as "
+                    + ProtoNormalForm.type(reader);
+        }
+        if (writer.isRepeated() && !reader.isRepeated()) return "the writer's list would be read as a single value";
+        if ((reader.hasDefaultValue() || writer.hasDefaultValue()) && !reader.isRepeated()
+                && !defaultOf(reader).equals(defaultOf(writer))) {
+            return "an unset value means " + defaultOf(writer) + " and would be read as " + defaultOf(reader);
+        }
+        ConnectMetadata to = ProtoFieldMeta.of(reader, readersFile);
+        ConnectMetadata from = ProtoFieldMeta.of(writer, writersFile);
+        // Generated code need not keep these options, so only those count that both schemas have.
+        if (to == ConnectMetadata.NONE || from == ConnectMetadata.NONE) return null;
+        boolean isDecimal = to.scale() != null && from.scale() != null;
+        Meaning wanted = isDecimal ? Meaning.decimal(to, to.scale()) : Meaning.int32(to);
+        Meaning meant = isDecimal ? Meaning.decimal(from, from.scale()) : Meaning.int32(from);
+        return wanted.keeps(meant) ? null : wanted.changeOf(meant);
+    }
+
+    private static String defaultOf(FieldDescriptor field) {
+        return switch (field.getDefaultValue()) {
+            case EnumValueDescriptor value -> String.valueOf(value.getNumber());
+            case ByteString bytes -> bytes.toStringUtf8();
+            case Object other -> other.toString();
+        };
+    }
+
+    /// An earlier reader keeps the number of a value that it does not know, so an enum may always gain values.
+    private void values(EnumDescriptor reader, EnumDescriptor writer) {
+        if (!compared.add(List.of(reader, writer))) return;
+        for (EnumValueDescriptor each : writer.getValues()) {
+            int number = each.getNumber();
+            EnumValueDescriptor named = reader.findValueByName(each.getName());
+            if (named != null && named.getNumber() != number) {
+                renumbered(named, named.getNumber(), number);
+            } else if (comparison.isBackward() && reader.findValueByNumber(number) == null
+                    && !reader.isReservedNumber(number)) {
+                change(each, each, "the enum has lost this value, so keep it or add 'reserved " + number + ";'");
+            }
+        }
+    }
+
+    private void renumbered(GenericDescriptor named, int now, int before) {
+        change(named, named, "this name has the number " + before + " for the writer and " + now + " for the reader");
+    }
+
+    private void change(GenericDescriptor reader, GenericDescriptor writer, String how) {
+        found.add(comparison.change(reader.getFullName(), writer.getFullName(), how));
+    }
+
     /// Maps all wire-compatible types to the same representative.
-    private static FieldDescriptor.Type encoding(FieldDescriptor field) {
+    private static Type encoding(FieldDescriptor field) {
         return switch (field.getType()) {
-            case INT32, UINT32, UINT64, BOOL, ENUM -> FieldDescriptor.Type.INT64;
-            case SINT32 -> FieldDescriptor.Type.SINT64;
-            case SFIXED32 -> FieldDescriptor.Type.FIXED32;
-            case SFIXED64 -> FieldDescriptor.Type.FIXED64;
-            case STRING -> FieldDescriptor.Type.BYTES;
+            case INT32, UINT32, UINT64, BOOL, ENUM -> Type.INT64;
+            case SINT32 -> Type.SINT64;
+            case SFIXED32 -> Type.FIXED32;
+            case SFIXED64 -> Type.FIXED64;
+            case STRING -> Type.BYTES;
             default -> field.getType();
         };
     }
 
     private void add(FieldDescriptor field, String what) {
-        found.add(field.getFullName() + ": field " + field.getNumber() + " " + what);
+        found.add(Conflict.unreadable(field.getFullName() + ": field " + field.getNumber() + " " + what));
     }
 }

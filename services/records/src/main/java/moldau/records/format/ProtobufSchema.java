@@ -103,8 +103,8 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> whyUnreadable(ParsedSchema writer) {
-        return ProtoCompatibility.of(file, ((ProtobufSchema) writer).file);
+    public List<Conflict> conflicts(ParsedSchema writer, Comparison comparison) {
+        return ProtoCompatibility.of(resolved, ((ProtobufSchema) writer).resolved, comparison);
     }
 
     @Override

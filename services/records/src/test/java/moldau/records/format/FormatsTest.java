@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("services")
 class FormatsTest {
+    private static final Comparison BACKWARD = new Comparison(true, false);
     /// Whether the new one reads what the old one writes, and the other way round; the old one; the new one.
     private static final String JSON_CASES = """
             both     | {'type':'string','title':'a'} | {'type':'string','description':'b'}
@@ -117,14 +118,14 @@ class FormatsTest {
     private static final String PROTOBUF_CASES = """
             both     | int32 a = 1; | int32 a = 1; string b = 2;
             both     | int32 a = 1; | int32 renamed = 1;
-            both     | int32 a = 1; | uint64 a = 1;
-            both     | int32 a = 1; | E a = 1; enum E { Z = 0; }
+            neither  | int32 a = 1; | uint64 a = 1;
+            neither  | int32 a = 1; | E a = 1; enum E { Z = 0; }
             both     | int32 a = 1; | optional int32 a = 1;
-            both     | string a = 1; | bytes a = 1;
-            both     | string a = 1; | repeated string a = 1;
-            both     | fixed32 a = 1; | sfixed32 a = 1;
+            backward | string a = 1; | bytes a = 1;
+            backward | string a = 1; | repeated string a = 1;
+            neither  | fixed32 a = 1; | sfixed32 a = 1;
             both     | E a = 1; enum E { Z = 0; } | E a = 1; enum E { Z = 0; Y = 1; }
-            both     | map<string, int32> a = 1; | map<string, int64> renamed = 1;
+            backward | map<string, int32> a = 1; | map<string, int64> renamed = 1;
             both     | int32 a = 1; | oneof o { int32 a = 1; string b = 2; }
             both     | M a = 1; | M a = 1; int32 b = 2;
             neither  | int32 a = 1; | sint32 a = 1;
@@ -171,8 +172,8 @@ class FormatsTest {
             String[] cells = line.split(" *\\| ");
             ParsedSchema old = parse(type, whole.apply(cells[1]));
             ParsedSchema next = parse(type, whole.apply(cells[2]));
-            List<String> backward = next.whyUnreadable(old);
-            List<String> forward = old.whyUnreadable(next);
+            List<Conflict> backward = next.conflicts(old, BACKWARD);
+            List<Conflict> forward = old.conflicts(next, new Comparison(false, false));
             assertEquals(cells[0], backward.isEmpty() ? forward.isEmpty() ? "both" : "backward"
                     : forward.isEmpty() ? "forward" : "neither", backward + " " + forward);
         }));
@@ -191,7 +192,7 @@ class FormatsTest {
                         neither  | message M {} | message M { required int32 a = 1; }
                         forward  | message M { optional int32 a = 1; } | message M { required int32 a = 1; }
                         neither  | package a; message M {} | package b; message M {}
-                        both     | message M {} message N {} | message N {} message M {}
+                        neither  | message M {} message N {} | message N {} message M {}
                         """, SchemaType.PROTOBUF, it -> it));
     }
 
@@ -258,8 +259,8 @@ class FormatsTest {
             ParsedSchema before = codes.apply(2_500);
             ParsedSchema after = codes.apply(2_501);
 
-            assertEquals(List.of(), after.whyUnreadable(before), form);
-            List<String> why = before.whyUnreadable(after);
+            assertEquals(List.of(), after.conflicts(before, BACKWARD), form);
+            List<Conflict> why = before.conflicts(after, BACKWARD);
             assertTrue(!why.isEmpty() && !why.toString().contains("too complex"), form + why);
         }
     }
@@ -349,11 +350,11 @@ class FormatsTest {
         String bundle = "{'properties':{'a':{'$ref':'https://shop.example/a'}},'definitions':{'x':{},"
                 + "'a':{'$id':'https://shop.example/a','items':{'$ref':'#/definitions/x'},'definitions':{'x':%s}}}}";
         assertEquals(1, parse(SchemaType.JSON, bundle.formatted("{'maxLength':1}"))
-                .whyUnreadable(parse(SchemaType.JSON, bundle.formatted("{}"))).size());
+                .conflicts(parse(SchemaType.JSON, bundle.formatted("{}")), BACKWARD).size());
         String own = "{'items':{'$ref':'a.json'},'definitions':{'x':{'$id':'#x'}}}";
         String other = "{'items':{'$ref':'#x'},'definitions':{'x':{'$id':'#x','maxLength':%d}}}";
         assertEquals(1, parse(SchemaType.JSON, own, "a.json", other.formatted(1))
-                .whyUnreadable(parse(SchemaType.JSON, own, "a.json", other.formatted(2))).size());
+                .conflicts(parse(SchemaType.JSON, own, "a.json", other.formatted(2)), BACKWARD).size());
     }
 
     @Test
@@ -430,7 +431,7 @@ class FormatsTest {
                 {'name':'d','type':{'type':'record','name':'D','fields':[{'name':'e','type':'int','default':4}]},
                  'default':{}}""");
         assertEquals("{'a':-0.1,'b':'b','c':'NaN','d':{'e':4}}", json(all, hex(all, "{}", null)));
-        assertEquals(List.of(), all.whyUnreadable(avroRecord("")));
+        assertEquals(List.of(), all.conflicts(avroRecord(""), BACKWARD));
     }
 
     @Test
@@ -438,8 +439,8 @@ class FormatsTest {
         for (String each : List.of("'type':'string','default':null", "'type':'int','default':'0'",
                 "'type':'R','default':{}")) {
             ParsedSchema reader = avroRecord("{'name':'a'," + each + "}");
-            assertTrue(reader.whyUnreadable(avroRecord("")).toString().contains("does not match"), each);
-            assertEquals(List.of(), reader.whyUnreadable(avroRecord("{'name':'a'," + each + ",'doc':''}")));
+            assertTrue(reader.conflicts(avroRecord(""), BACKWARD).toString().contains("does not match"), each);
+            assertEquals(List.of(), reader.conflicts(avroRecord("{'name':'a'," + each + ",'doc':''}"), BACKWARD));
             assertRefused("default does not match", () -> hex(reader, "{}", null));
         }
     }
@@ -482,8 +483,8 @@ class FormatsTest {
     @Test
     void aSmallSchemaOfAvroMakesLittleWork() {
         ParsedSchema numbers = doubling("{'name':'a','type':'int'}");
-        assertEquals(1, doubling("{'name':'a','type':'string'}").whyUnreadable(numbers).size());
-        assertEquals(List.of(), doubling("{'name':'a','type':'long'}").whyUnreadable(numbers));
+        assertEquals(1, doubling("{'name':'a','type':'string'}").conflicts(numbers, BACKWARD).size());
+        assertEquals(List.of(), doubling("{'name':'a','type':'long'}").conflicts(numbers, BACKWARD));
         assertRefused("too many", () -> hex(doubling("{'name':'a','type':'null','default':null},"
                 + "{'name':'b','type':'string','default':'" + "b".repeat(10_000) + "'}"), "{}", null));
         assertRefused("MB as JSON", () -> json(parse(SchemaType.AVRO, "{'type':'array','items':{'type':'record',"
@@ -492,12 +493,6 @@ class FormatsTest {
 
     @Test
     void aSmallJsonSchemaMakesLittleWork() {
-        String pattern = "'(.*a){30}b'";
-        String text = "'" + "a".repeat(60) + "'";
-        assertRefused("too many steps", () -> hex(parse(SchemaType.JSON, "{'pattern':" + pattern + "}"), text, null));
-        assertEquals(List.of("#: the schemas are too complex to compare"),
-                parse(SchemaType.JSON, "{'patternProperties':{" + pattern + ":false}}")
-                        .whyUnreadable(parse(SchemaType.JSON, "{'properties':{" + text + ":{}}}")));
         var doubling = new StringBuilder("{'$ref':'#/definitions/0','definitions':{");
         for (int i = 0; i < 40; i++) {
             doubling.append("'%d':{'allOf':[{'$ref':'#/definitions/%d'},{'$ref':'#/definitions/%2$d'}]},"

@@ -7,8 +7,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Printable;
+import moldau.records.format.Comparison;
+import moldau.records.format.Conflict;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.SchemaType;
 import moldau.records.subject.RegistryError;
@@ -171,10 +174,18 @@ public final class Candidate {
         CompatibilityLevel level = SubjectSettings.level(subjects, subject);
         var reasons = new ArrayList<String>();
         if (SubjectSettings.validatesFields(subjects, subject)) reservedFields(reasons);
+        if (level == CompatibilityLevel.NONE || !reasons.isEmpty()) return reasons.stream().limit(REASONS_MAX).toList();
+        SubjectVersion latest = versions.stream().max(Comparator.comparing(SubjectVersion::version)).orElse(null);
         for (SubjectVersion each : versions) {
-            if (level != CompatibilityLevel.NONE && reasons.isEmpty()) conflicts(each, level, reasons);
+            List<Conflict> found = newConflicts(each, latest, level);
+            found.stream().limit(REASONS_MAX).forEach(conflict -> reasons.add(conflict.text()));
+            if (found.stream().anyMatch(Conflict::changesValues)) {
+                reasons.add("to change what stored values mean, set the subject's level to NONE for this one version:"
+                        + " moldau schema config " + subject + " --compatibility none");
+            }
+            if (!reasons.isEmpty()) break;
         }
-        return reasons.stream().limit(REASONS_MAX).toList();
+        return reasons;
     }
 
     /// Metadata can reserve the names of fields, so that no later version gives them another meaning.
@@ -194,28 +205,40 @@ public final class Candidate {
                 ? Stream.of(names.split(",")).map(String::strip).filter(each -> !each.isEmpty()).toList() : List.of();
     }
 
-    private void conflicts(SubjectVersion version, CompatibilityLevel level, List<String> into) {
+    /// Leaves out the changes of values that the latest version has made already. No version could agree with both
+    /// meanings, so a transitive level would refuse all for ever.
+    private List<Conflict> newConflicts(SubjectVersion version, SubjectVersion latest, CompatibilityLevel level) {
+        List<Conflict> found = conflicts(parsed(), version, level);
+        if (version == latest || found.stream().noneMatch(Conflict::changesValues)) return found;
+        ParsedSchema ofLatest = latest.definition().type().equals(sent.type()) ? parsed(latest) : null;
+        if (ofLatest == null) return found;
+        Set<String> changed = conflicts(ofLatest, version, level).stream().filter(Conflict::changesValues)
+                .map(Conflict::changedField).collect(Collectors.toSet());
+        return found.stream().filter(each -> !changed.contains(each.changedField())).toList();
+    }
+
+    private List<Conflict> conflicts(ParsedSchema later, SubjectVersion version, CompatibilityLevel level) {
         String name = "version " + version.version();
         if (!version.definition().type().equals(sent.type())) {
-            into.add(name + " has the schema type " + version.definition().type());
-            return;
+            return List.of(Conflict.unreadable(name + " has the schema type " + version.definition().type()));
         }
         ParsedSchema old;
         try {
             old = cache.parse(version.definition(), context, subjects::version);
         } catch (RegistryError e) {
-            into.add(name + " cannot be compared: " + e.getMessage());
-            return;
+            return List.of(Conflict.unreadable(name + " cannot be compared: " + e.getMessage()));
         }
         boolean isLenient = SubjectSettings.isLenient(subjects, subject);
+        var found = new ArrayList<Conflict>();
         if (level.isBackward()) {
-            parsed().whyUnreadable(old, isLenient).forEach(why -> into.add(
-                    "the new schema cannot read data written with " + name + ": " + why));
+            later.conflicts(old, new Comparison(true, isLenient)).forEach(why -> found.add(
+                    why.after("the new schema cannot read data written with " + name)));
         }
         if (level.isForward()) {
-            old.whyUnreadable(parsed(), isLenient).forEach(why -> into.add(
-                    name + " cannot read data written with the new schema: " + why));
+            old.conflicts(later, new Comparison(false, isLenient)).forEach(why -> found.add(
+                    why.after(name + " cannot read data written with the new schema")));
         }
+        return found;
     }
 
     /// Returns the submitted schema with the latest version's metadata and rules, where the request omits them.

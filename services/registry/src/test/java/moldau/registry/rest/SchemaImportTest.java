@@ -57,6 +57,14 @@ class SchemaImportTest {
     }
 
     @Test
+    void aHistoryThatChangesValuesIsImportedWhole() {
+        theirs.add(version(1, 7, "{\"type\":\"long\",\"logicalType\":\"timestamp-millis\"}"));
+        theirs.add(version(2, 8, "{\"type\":\"long\",\"logicalType\":\"timestamp-micros\"}"));
+
+        assertEquals(2, missing(this::answer).size());
+    }
+
+    @Test
     void theSameTextWithOtherReferencesIsAnotherSchema() {
         String text = "[\"null\",\"Address\"]";
         theirs.add(version(1, 7, text, new SchemaDefinition.Use("Address", "address", 2)));

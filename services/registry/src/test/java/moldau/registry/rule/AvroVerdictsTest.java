@@ -8,10 +8,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.SchemaType;
 import moldau.records.json.PlainJson;
@@ -32,6 +36,8 @@ import org.junit.jupiter.api.Test;
 class AvroVerdictsTest {
     private static final int ROUNDS = Integer.getInteger("avro.rounds", 150);
     private static final List<String> PLAIN = List.of("int", "long", "float", "double", "string", "bytes", "boolean");
+    private static final Set<String> LOSSY =
+            Set.of("int to float", "long to float", "long to double", "bytes to string");
 
     /// Schemas of one seed are relatives: each decides a few things otherwise.
     private static final class Family {
@@ -89,31 +95,56 @@ class AvroVerdictsTest {
                 new Schema.Parser().parse(writer)).getType() == SchemaCompatibility.SchemaCompatibilityType.COMPATIBLE;
     }
 
+    /// The fields that Avro promotes although values change, which is all that the registry refuses beyond Avro.
+    private static Set<String> lossy(String reader, String writer) {
+        Map<String, String> read = types(new Schema.Parser().parse(reader), "");
+        Map<String, String> written = types(new Schema.Parser().parse(writer), "");
+        return written.keySet().stream().filter(each -> LOSSY.contains(written.get(each) + " to " + read.get(each)))
+                .collect(Collectors.toSet());
+    }
+
+    private static Map<String, String> types(Schema schema, String path) {
+        var all = new HashMap<String, String>();
+        switch (schema.getType()) {
+            case RECORD -> schema.getFields().forEach(it -> all.putAll(types(it.schema(), path + "/" + it.name())));
+            case UNION -> all.putAll(types(schema.getTypes().getLast(), path));
+            case ARRAY -> all.putAll(types(schema.getElementType(), path + "/items"));
+            case MAP -> all.putAll(types(schema.getValueType(), path + "/values"));
+            default -> all.put(path, schema.getType().getName());
+        }
+        return all;
+    }
+
+    /// Whether the level accepts `next` beside `old`. It is not blamed for the changes that `latest` has made.
+    private static boolean accepts(CompatibilityLevel level, String next, String old, String latest) {
+        var changed = new HashSet<String>();
+        var before = new HashSet<String>();
+        if (level.isBackward()) {
+            changed.addAll(lossy(next, old));
+            before.addAll(lossy(latest, old));
+        }
+        if (level.isForward()) {
+            changed.addAll(lossy(old, next));
+            before.addAll(lossy(old, latest));
+        }
+        return (!level.isBackward() || reads(next, old)) && (!level.isForward() || reads(old, next))
+                && before.containsAll(changed);
+    }
+
     @Test
-    void eachLevelJudgesAsAvroDoes() {
+    void eachLevelJudgesAsAvroDoesButForPromotionsThatChangeValues() {
         var cache = new SchemaCache();
         int refused = 0;
         for (int seed = 0; seed < ROUNDS; seed++) {
             String first = schema(seed, 1);
             String second = schema(seed, 2);
             String next = schema(seed, 3);
-            boolean backward = reads(next, second);
-            boolean forward = reads(second, next);
-            boolean allBackward = backward && reads(next, first);
-            boolean allForward = forward && reads(first, next);
             Subjects two = Subjects.NONE.with(List.of(
                     SchemaRecord.of(new SubjectVersion("s", 1, 1, avro(first), false)),
                     SchemaRecord.of(new SubjectVersion("s", 2, 2, avro(second), false))));
             for (CompatibilityLevel level : CompatibilityLevel.values()) {
-                boolean expected = switch (level) {
-                    case NONE -> true;
-                    case BACKWARD -> backward;
-                    case FORWARD -> forward;
-                    case FULL -> backward && forward;
-                    case BACKWARD_TRANSITIVE -> allBackward;
-                    case FORWARD_TRANSITIVE -> allForward;
-                    case FULL_TRANSITIVE -> allBackward && allForward;
-                };
+                boolean expected = accepts(level, next, second, second)
+                        && (!level.isTransitive() || accepts(level, next, first, second));
                 Subjects subjects = two.with(List.of(SchemaRecord.config("", Map.of(SubjectSettings.LEVEL, level))));
                 List<String> conflicts = new Candidate(subjects, cache, "s", avro(next), false).conflicts();
                 assertEquals(expected, conflicts.isEmpty(), "seed " + seed + ", " + level + ": " + conflicts);

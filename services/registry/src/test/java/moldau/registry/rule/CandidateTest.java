@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import moldau.records.json.JsonFields;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaDefinition;
@@ -57,6 +59,44 @@ class CandidateTest {
         Subjects lenient = register(configured(strict, "compatibilityPolicy", "LENIENT"), "a", added, null);
         assertRefused(RegistryError.INCOMPATIBLE, () -> register(lenient, "a", "'b':{'type':'null'}", null));
         assertRefused(RegistryError.INVALID_LEVEL, () -> configured(strict, "compatibilityPolicy", "SOME"));
+    }
+
+    /// @param fields the names and scales of decimals, such as `net:2`
+    private static Candidate payment(Subjects subjects, String... fields) {
+        String all = Stream.of(fields).map(each -> """
+                {"name":"%s","default":"","type":{"type":"bytes","logicalType":"decimal","precision":12,"scale":%s}}"""
+                .formatted((Object[]) each.split(":"))).collect(Collectors.joining(","));
+        return new Candidate(subjects, new SchemaCache(), "a", new SchemaDefinition("AVRO",
+                "{\"type\":\"record\",\"name\":\"Payment\",\"fields\":[" + all + "]}", List.of(), null, null), false);
+    }
+
+    private static Subjects added(Subjects subjects, int id, String... fields) {
+        return subjects.with(payment(subjects, fields).register(id, Candidate.NEXT).records());
+    }
+
+    @Test
+    void anotherScaleIsRefusedWithTheFieldTheCauseAndTheWayRound() {
+        Subjects first = added(Subjects.NONE, Candidate.NEXT, "net:2");
+
+        assertEquals("the schema is incompatible with subject 'a' at compatibility level BACKWARD: the new schema"
+                + " cannot read data written with version 1: Payment.net: values that are written as decimal(12, 2)"
+                + " would be read as decimal(12, 4); to change what stored values mean, set the subject's level to NONE"
+                + " for this one version: moldau schema config a --compatibility none",
+                assertThrows(RegistryError.class, () -> added(first, Candidate.NEXT, "net:4")).getMessage());
+        assertEquals(2, added(configured(first, "compatibility", "NONE"), Candidate.NEXT, "net:4")
+                .latest("a", false).version());
+    }
+
+    @Test
+    void anImportedHistoryThatChangesValuesIsKeptAndDoesNotFreezeATransitiveSubject() {
+        Subjects importing = configured(Subjects.NONE, "compatibility", "FULL_TRANSITIVE")
+                .with(List.of(SchemaRecord.mode("a", "IMPORT")));
+        Subjects history = added(added(importing, 1, "net:2", "tip:2"), 2, "net:4")
+                .with(List.of(SchemaRecord.mode("a", "READWRITE")));
+
+        assertEquals(List.of(), payment(history, "tax:4", "net:4").conflicts());
+        assertTrue(payment(history, "net:2").conflicts().getFirst().contains("version 2: Payment.net"));
+        assertTrue(payment(history, "net:4", "tip:4").conflicts().getFirst().contains("version 1: Payment.tip"));
     }
 
     @Test
