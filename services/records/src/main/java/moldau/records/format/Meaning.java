@@ -17,20 +17,17 @@ sealed interface Meaning {
     /// @param scale null if each value has its own
     record Decimal(int precision, Integer scale) implements Meaning {}
 
-    /// @param unit what it counts; null if it is no count
-    /// @param isLocal null if the type does not say
-    record Time(LogicalType.Kind kind, String unit, Boolean isLocal) implements Meaning {}
+    /// @param isCount whether it is stored as a number of days or parts of a second
+    record Time(ValueType.Time type, boolean isCount) implements Meaning {}
 
     static Meaning of(Declaration place) {
         return switch (place.type()) {
             case DataType.Decimal it -> new Decimal(it.precision(), it.scale());
             case DataType.Logical it when it.isDecimal() -> decimal(place.connect(), it.scale());
-            case DataType.Logical it -> new Time(it.type().kind(), unit(it.type()), null);
-            case DataType.Time it when it.kind() == DataType.Time.Kind.TIME_OF_DAY ->
-                    new Time(LogicalType.Kind.TIME_OF_DAY, EpochUnit.withDigits(it.digits()).toString(), null);
-            case DataType.Time it -> new Time(LogicalType.Kind.TIMESTAMP, EpochUnit.withDigits(it.digits()).toString(),
-                    it.kind() == DataType.Time.Kind.LOCAL_DATE_TIME);
-            case DataType.Simple.DATE -> new Time(LogicalType.Kind.DATE, unit(LogicalType.EPOCH_DAYS), null);
+            case DataType.Logical it -> new Time(it.type().timeType(), it.type().isCount());
+            case DataType.Time it ->
+                    new Time(new ValueType.Time(TimeValue.Kind.valueOf(it.kind().name()), it.digits()), true);
+            case DataType.Simple.DATE -> new Time(ValueType.Time.DATE, true);
             case DataType.Simple.INT32 -> int32(place.connect());
             case DataType.Simple.INT64 -> new Numeric("long", 63);
             case DataType.Simple.FLOAT -> new Numeric("float", 24);
@@ -55,26 +52,15 @@ sealed interface Meaning {
         };
     }
 
-    private static String unit(LogicalType type) {
-        return switch (type) {
-            case EPOCH_DAYS -> "days";
-            case EPOCH_MILLIS, MILLIS_OF_DAY -> EpochUnit.MILLISECONDS.toString();
-            case EPOCH_MICROS, MICROS_OF_DAY, DURATION_MICROS -> EpochUnit.MICROSECONDS.toString();
-            case EPOCH_NANOS, NANOS_OF_DAY, DURATION_NANOS -> EpochUnit.NANOSECONDS.toString();
-            default -> null;
-        };
-    }
-
     /// Whether a reader with this meaning gets each value as it was meant.
     default boolean keeps(Meaning written) {
         return switch (this) {
             case Numeric it -> written instanceof Numeric old && it.bits >= old.bits;
             case Decimal it -> written instanceof Decimal old && Objects.equals(it.scale, old.scale)
                     && it.precision >= old.precision;
-            case Time it -> written instanceof Time old && it.kind == old.kind && Objects.equals(it.unit, old.unit)
-                    && (it.isLocal == null || old.isLocal == null || it.isLocal.equals(old.isLocal));
+            case Time _ -> equals(written);
             // A time that is spelled out says the same as a plain text.
-            case Plain it -> it == written || it == Plain.TEXT && written instanceof Time old && old.unit == null;
+            case Plain it -> it == written || it == Plain.TEXT && written instanceof Time old && !old.isCount;
         };
     }
 
@@ -89,9 +75,8 @@ sealed interface Meaning {
             case Plain it -> it.name().toLowerCase(Locale.ROOT);
             case Numeric it -> it.name;
             case Decimal it -> it.scale == null ? "big-decimal" : "decimal(" + it.precision + ", " + it.scale + ")";
-            case Time it -> (Boolean.TRUE.equals(it.isLocal) ? "a local " : "a ")
-                    + it.kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                    + (it.unit == null ? "" : " in " + it.unit);
+            case Time it -> it.type.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                    + (it.isCount && it.type.digits() > 0 ? " in " + EpochUnit.withDigits(it.type.digits()) : "");
         };
     }
 }

@@ -60,8 +60,9 @@ public record SchemaDefinition(String type, String text, List<Use> references, O
         if (!(ruleSet instanceof Map<?, ?> kinds)) return this;
         for (Object rules : kinds.values()) {
             for (Object each : rules instanceof List<?> list ? list : List.of()) {
+                // A rule without a mode is for writing and reading.
                 if (!(each instanceof Map<?, ?> rule) || Boolean.TRUE.equals(rule.get("disabled"))
-                        || !String.valueOf(rule.get("mode")).startsWith("WRITE")) continue;
+                        || rule.get("mode") instanceof String mode && !mode.startsWith("WRITE")) continue;
                 throw new RegistryError(RegistryError.NOT_PERMITTED, "the schema has the rule '"
                         + Printable.of(String.valueOf(rule.get("name"))) + "' for writing, which Moldau cannot apply;"
                         + " write with a serializer that applies it, or by a version without it");

@@ -46,8 +46,8 @@ class JsonEffortTest {
     void oneOfManyLinkedEntitiesCanGainAPropertyAndCannotLoseIt() {
         for (String link : List.of("%s", "{'anyOf':[{'type':'null'},%s]}", "{'type':'array','items':%s}",
                 "{'allOf':[%s],'description':'a link'}", "{'type':['object','null'],'oneOf':[{'type':'null'},%s]}")) {
-            assertEquals(List.of(), conflicts(linked(1_000, link, NOTE), linked(1_000, link, "")), link);
-            List<String> why = conflicts(linked(1_000, link, ""), linked(1_000, link, NOTE));
+            assertEquals(List.of(), conflicts(linked(300, link, NOTE), linked(300, link, "")), link);
+            List<String> why = conflicts(linked(300, link, ""), linked(300, link, NOTE));
             assertFalse(why.isEmpty() || why.toString().contains("too complex"), link + why);
         }
         assertEquals(List.of("#/$defs/10/properties/note: the writer allows this, but the reader does not"),

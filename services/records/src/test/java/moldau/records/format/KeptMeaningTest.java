@@ -22,8 +22,8 @@ class KeptMeaningTest {
             changes | DECIMAL(12,2) | 'string'
             changes | 'string' | DECIMAL(12,2)
             changes | DECIMAL(12,2) | bytes:big-decimal
-            keeps   | DECIMAL(12,2) | {'type':'bytes','connect.name':'CONNECT.Decimal','connect.parameters':{'scale':'2'}}
-            changes | DECIMAL(12,2) | {'type':'bytes','connect.name':'CONNECT.Decimal','connect.parameters':{'scale':'3'}}
+            keeps   | DECIMAL(12,2) | {OF_CONNECT:{'scale':'2'}}
+            changes | DECIMAL(12,2) | {OF_CONNECT:{'scale':'3'}}
             changes | long:timestamp-millis | long:timestamp-micros
             changes | long:timestamp-millis | long:local-timestamp-millis
             changes | long:timestamp-micros | long:time-micros
@@ -34,10 +34,11 @@ class KeptMeaningTest {
             changes | long@Timestamp | long@MicroTimestamp
             changes | long@MicroTime | long@MicroDuration
             changes | int@Date | long@Timestamp
-            keeps   | long@Timestamp | long:timestamp-millis
+            changes | long@Timestamp | long:timestamp-millis
             keeps   | long@MicroTimestamp | long:local-timestamp-micros
             keeps   | int@Date | int:date
             changes | string@ZonedTime | string@ZonedTimestamp
+            changes | string@IsoTimestamp | string@ZonedTimestamp
             changes | 'string' | string@ZonedTimestamp
             keeps   | string@ZonedTimestamp | 'string'
             changes | 'string' | string:uuid
@@ -56,7 +57,7 @@ class KeptMeaningTest {
             changes | 'int' | ['float','long']
             keeps   | 'int' | ['long','float']
             keeps   | 'long' | ['double','long']
-            """;
+            """.replace("OF_CONNECT", "'type':'bytes','connect.name':'CONNECT.Decimal','connect.parameters'");
     /// Places for a type. Aliases rename a field or a record in the later schema.
     private static final List<String> AVRO_PLACES = List.of("%s", "['null',%s]", "{'type':'array','items':%s}",
             "{'type':'map','values':['null',%s]}",
@@ -66,7 +67,7 @@ class KeptMeaningTest {
             changes | integer@Timestamp | integer@MicroTimestamp
             changes | integer@Date | {'type':'integer'}
             changes | {'type':'integer'} | integer@Date
-            keeps   | integer@Timestamp | {'type':'integer','title':'CONNECT.Timestamp'}
+            keeps   | integer@Date | {'type':'integer','title':'CONNECT.Date'}
             changes | string@ZonedTime | string@ZonedTimestamp
             keeps   | {'type':'string','format':'date-time'} | {'type':'string'}
             changes | DECIMAL(12,2) | DECIMAL(12,4)
@@ -128,8 +129,9 @@ class KeptMeaningTest {
     private static Stream<DynamicTest> cases(Stream<String> lines, SchemaType type, UnaryOperator<String> whole) {
         return lines.map(line -> DynamicTest.dynamicTest(whole.apply("...") + " " + line, () -> {
             String[] cells = line.split(" *\\| ");
-            List<Conflict> found = parse(type, whole.apply(cells[2]).replace("NAME'", "later'"))
-                    .conflicts(parse(type, whole.apply(cells[1]).replace("NAME'", "old'")), new Comparison(true, false));
+            ParsedSchema earlier = parse(type, whole.apply(cells[1]).replace("NAME'", "old'"));
+            ParsedSchema later = parse(type, whole.apply(cells[2]).replace("NAME'", "later'"));
+            List<Conflict> found = later.conflicts(earlier, new Comparison(true, false));
             assertEquals(cells[0], found.isEmpty() ? "keeps"
                     : found.stream().allMatch(Conflict::changesValues) ? "changes" : "fails", line + " " + found);
         }));
@@ -150,14 +152,13 @@ class KeptMeaningTest {
 
     @TestFactory
     Stream<DynamicTest> inProtobuf() {
-        String imports = "import 'confluent/meta.proto'; import 'confluent/type/decimal.proto';";
-        return Stream.concat(
-                cases(PROTOBUF.lines(), SchemaType.PROTOBUF, it -> "syntax='proto3';" + imports + "message M {" + it + "}"),
+        String head = "syntax='proto3'; import 'confluent/meta.proto'; import 'confluent/type/decimal.proto';";
+        return Stream.concat(cases(PROTOBUF.lines(), SchemaType.PROTOBUF, it -> head + "message M {" + it + "}"),
                 cases("""
                         changes | message M {} | message N {} message M {}
                         keeps   | message M {} | enum E { Z = 0; } message M {} message N {}
-                        changes | message M { optional int32 a = 1 [default = 5]; } | message M { optional int32 a = 1; }
-                        keeps   | message M { optional int32 a = 1 [default = 0]; } | message M { optional int64 a = 1; }
+                        changes | message M { optional int32 a = 1 [default=5]; } | message M { optional int32 a = 1; }
+                        keeps   | message M { optional int32 a = 1 [default=0]; } | message M { optional int64 a = 1; }
                         """.lines(), SchemaType.PROTOBUF, it -> it));
     }
 }

@@ -162,6 +162,7 @@ class SchemaVersionsTest {
                 {"type":"record","name":"Note","fields":[{"name":"a","type":"%s"},
                  {"name":"b","type":["null","%s"]}]}""";
         ways.command("", "topic", "create", "notes", "-p", "1");
+        ways.command("", "schema", "config", "notes-value", "--compatibility", "none");
         write("notes", "{\"a\":\"milk\",\"b\":\"dGVh\"}", schema.formatted("string", "bytes"));
         write("notes", "{\"a\":\"dGVh\",\"b\":null}", schema.formatted("bytes", "string"));
 
