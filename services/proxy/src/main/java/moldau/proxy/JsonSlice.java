@@ -1,5 +1,6 @@
 package moldau.proxy;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import moldau.base.Printable;
+import moldau.records.format.EpochUnit;
 import moldau.records.format.TimeText;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -63,7 +65,11 @@ record JsonSlice(byte[] body, int from, int to) {
 
         /// A time in ISO 8601, or in milliseconds since 1970.
         long timeMs(String name, long otherwise) {
-            if (!get(name).isString()) return number(name, otherwise, Long.MAX_VALUE);
+            if (!get(name).isString()) {
+                long ms = number(name, otherwise, Long.MAX_VALUE);
+                if (!(EpochUnit.MILLISECONDS.doubtAbout(BigDecimal.valueOf(ms)) instanceof String doubt)) return ms;
+                throw new ProxyError(ProxyError.INVALID, name + " " + doubt + "; write milliseconds or ISO 8601");
+            }
             Instant time = TimeText.parseWithOffset(get(name).string());
             boolean fits = time != null && !time.isBefore(Instant.EPOCH)
                     && !time.isAfter(Instant.ofEpochMilli(Long.MAX_VALUE));

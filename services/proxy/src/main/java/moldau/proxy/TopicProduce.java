@@ -178,7 +178,7 @@ final class TopicProduce {
                     throw new ProxyError(ProxyError.NO_VALUE_SCHEMA, "a value needs value_schema or value_schema_id");
                 }
                 write.add((int) record.number("partition", partition, Integer.MAX_VALUE),
-                        record.number("timestamp", Event.NOW, Long.MAX_VALUE),
+                        record.timeMs("timestamp", Event.NOW),
                         encoded(call, record.get("key"), format, keys),
                         encoded(call, record.get("value"), format, values),
                         write.headers(record.get("headers"), "key"));

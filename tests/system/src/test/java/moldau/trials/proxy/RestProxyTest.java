@@ -182,6 +182,23 @@ class RestProxyTest {
     }
 
     @Test
+    void secondsAreNotStoredAsMilliseconds() throws IOException {
+        String topic = create("charged", 1);
+        String avro = "Content-Type: application/vnd.kafka.avro.v2+json";
+        String schema = ("{'type':'record','name':'Charge','fields':[{'name':'at','type':['null',"
+                + "{'type':'long','logicalType':'timestamp-millis'}]}]}").replace("'", "\\'");
+        String request = "{'value_schema':'" + schema + "','records':[{'timestamp':%d,'value':{'at':{'long':%d}}}]}";
+        user.post(topic, request.formatted(1_772_618_400_000L, 1_772_618_400_000L), avro).expect(200);
+
+        for (Reply each : List.of(user.post(topic, request.formatted(1_772_618_400_000L, 1_772_618_400), avro),
+                user.post(topic, request.formatted(1_772_618_400, 1_772_618_400_000L), avro),
+                user.post(topic, "{'at':1772618400}"))) {
+            assertTrue(each.text("message").contains("looks like seconds"), each.text("message"));
+        }
+        assertEquals("1", user.get(topic + "/partitions/0/offsets").text("end_offset"));
+    }
+
+    @Test
     void confluentsRoutesSpeakAvrosOwnJsonAndUseTheSubjectsSchemas() throws IOException {
         String topic = create("tickets", 1);
         String avro = "Content-Type: application/vnd.kafka.avro.v2+json";

@@ -70,8 +70,10 @@ record Scalars(Random random) {
         return new BigDecimal(oneIn(2) ? unscaled : unscaled.negate(), scale);
     }
 
+    /// None is in the first weeks of 1970, because writers take the number of such a time for one in a coarser unit.
     Instant time() {
-        return Instant.ofEpochSecond(random.nextLong(-SECONDS_MAX, SECONDS_MAX),
+        long seconds = random.nextLong(-SECONDS_MAX, SECONDS_MAX);
+        return Instant.ofEpochSecond(seconds > 0 && seconds < SECONDS_MAX / 1_000 ? -seconds : seconds,
                 oneIn(4) ? 0 : random.nextInt(1_000_000_000));
     }
 }
