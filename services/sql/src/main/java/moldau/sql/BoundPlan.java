@@ -86,21 +86,26 @@ final class BoundPlan {
         return isSubscript ? JSON_SUBSCRIPT : (String) path.getLast();
     }
 
+    private static SyntaxTree typeOf(SyntaxTree expression) {
+        return expression.is("VALUE_CONSTANT") ? expression.child("value").child("type")
+                : expression.child("return_type");
+    }
+
     /// The name of an expression's type, without its parameters, such as `DECIMAL` or `JSON`.
     static String type(SyntaxTree expression) {
-        SyntaxTree type = expression.child("return_type");
+        SyntaxTree type = typeOf(expression);
         return type.child("type_info").text("alias").equals("JSON") ? "JSON" : type.text("id");
     }
 
     /// Whether an expression has this type, or is a struct, a list or a map with values of it.
     static boolean holds(SyntaxTree expression, String type) {
-        return expression.child("return_type").all()
+        return typeOf(expression).all()
                 .anyMatch(each -> type.equals(each.parts().get("id")) || type.equals(each.parts().get("alias")));
     }
 
     /// The decimal places of an expression whose type is `DECIMAL`.
     static int scale(SyntaxTree expression) {
-        String scale = expression.child("return_type").child("type_info").text("scale");
+        String scale = typeOf(expression).child("type_info").text("scale");
         return scale.isEmpty() ? 0 : Integer.parseInt(scale);
     }
 

@@ -101,7 +101,7 @@ final class Refusals {
     /// @param marked the plan in which texts with some times are `JSON`
     static void checkSomeTimes(List<Operation> marked) {
         marked.stream().flatMap(each -> ordered(each).stream()).filter(each -> holds(each, "JSON")).forEach(each -> {
-            throw needsCast(named(each) + " has times and other texts, and would be ordered as text")
+            throw needsCast(named(each) + " is text with times in it, and would be ordered as text")
                     .hint("for its times", "try_cast(NAME as timestamptz), which is NULL for other texts")
                     .hint("for the order of texts", "NAME::varchar");
         });

@@ -25,7 +25,7 @@ sealed interface SqlType {
     /// @param field the dotted path, by which [Cells] tells where it has met NaN
     record Real(String field) implements SqlType {}
 
-    /// `VARCHAR` for texts of which only some are times, and whose order is therefore not that of times.
+    /// `VARCHAR` with times among its texts. The order of texts is not that of times.
     record SomeTimes() implements SqlType {}
 
     record ListOf(SqlType element) implements SqlType {}

@@ -41,8 +41,7 @@ public final class TopicQuery implements AutoCloseable {
             query = SyntaxTree.parse(database, sql);
             openTables();
             interpolateDecimalsAsDoubles();
-            List<Operation> plan = BoundPlan.operations(database, sql, query);
-            Refusals.check(plan);
+            Refusals.check(planMarking(_ -> false));
             if (leaves().anyMatch(SqlType.SomeTimes.class::isInstance)) {
                 Refusals.checkSomeTimes(planMarking(SqlType.SomeTimes.class::isInstance));
             }
@@ -112,6 +111,7 @@ public final class TopicQuery implements AutoCloseable {
     }
 
     private void store(boolean isForParquet) throws SQLException {
+        for (TopicTable each : tables) each.createView();
         String rows = "from query(" + LockedDatabase.literal(sql) + ")";
         var parquet = new ParquetResult(database, leaves().count());
         if (isForParquet && parquet.isWide(rows)) {
@@ -136,10 +136,8 @@ public final class TopicQuery implements AutoCloseable {
 
     /// Binds the query with stand-ins for some fields' types, to see what it does with these fields. Nothing runs.
     private List<Operation> planMarking(Predicate<SqlType> isMarked) throws SQLException {
-        for (TopicTable each : tables) each.createView(isMarked);
-        List<Operation> plan = BoundPlan.operations(database, sql, query);
-        for (TopicTable each : tables) each.createView(_ -> false);
-        return plan;
+        for (TopicTable each : tables) each.createViewForPlan(isMarked);
+        return BoundPlan.operations(database, sql, query);
     }
 
     private Stream<SqlType> leaves() {
@@ -150,6 +148,7 @@ public final class TopicQuery implements AutoCloseable {
         Failure failure = database.explained(e);
         String cause = e.getMessage().lines().findFirst().orElse("");
         if (cause.contains("Referenced column") || cause.contains("Could not find key")) {
+            tables.forEach(each -> each.explainMissing(failure));
             return failure.hint("to see the columns", "describe TOPIC")
                     .hint("for a field that may be absent", "_value->>'$.NAME.PART'")
                     .hint("text needs single quotes", "country = 'DE'");

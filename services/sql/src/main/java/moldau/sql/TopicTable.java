@@ -15,6 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Printable;
+import moldau.base.Spelling;
+import moldau.base.failure.Failure;
 import moldau.records.format.TypeNames;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
@@ -39,7 +41,7 @@ final class TopicTable implements AutoCloseable {
     private final TypeSurvey survey;
     private List<Slice> slices;
 
-    /// Reads the records for their types, and creates the view.
+    /// Reads the records for their types.
     TopicTable(LockedDatabase database, TopicSource source, String topic, QueryNames names, ScanBounds bounds)
             throws SQLException {
         this.database = database;
@@ -56,7 +58,6 @@ final class TopicTable implements AutoCloseable {
         try (var builder = DuckDBFunctions.tableFunction()) {
             builder.withName(function()).withProjectionPushdown().withFunction(scan).register(database.connection());
         }
-        createView(_ -> false);
     }
 
     /// A large topic gets its types from its newest records and from all that the query reads, so that a query about
@@ -94,17 +95,21 @@ final class TopicTable implements AutoCloseable {
 
     private TypeSurvey surveyed(List<Slice> run) {
         var part = new TypeSurvey(source.values(topic), names.columns());
-        try (var reader = new SliceReader(source, part, new ScanBounds.Range(), new ArrayDeque<>(run))) {
+        read(run, part);
+        return part;
+    }
+
+    private void read(List<Slice> run, TypeSurvey into) {
+        try (var reader = new SliceReader(source, into, new ScanBounds.Range(), new ArrayDeque<>(run))) {
             while (!reader.next().isEmpty()) {
                 // The survey keeps what it learns, and its rows are empty.
             }
         }
-        return part;
     }
 
     private void addColumns() {
-        var mapping = new TypeMapping(survey.extreme);
-        Map<String, SqlType.Member> fields = mapping.columns(survey.type(),
+        var mapping = new TypeMapping(survey);
+        Map<String, SqlType.Member> fields = mapping.columns(
                 Arrays.stream(Own.values()).map(each -> each.column).collect(Collectors.toSet()));
         for (Own each : Own.values()) {
             boolean isOnRequest = each == Own.HEADERS || each == Own.VALUE && !fields.isEmpty();
@@ -135,12 +140,23 @@ final class TopicTable implements AutoCloseable {
         return "scan " + topic;
     }
 
-    /// Creates or replaces the view.
+    /// Makes the topic's name stand for its records.
+    void createView() throws SQLException {
+        createView(LockedDatabase.identifier(function()) + "()", _ -> false);
+    }
+
+    /// Makes it stand for a row of nulls, because DuckDB does not describe a plan that has a function of Java.
     ///
     /// @param isMarked as in [SqlType#converted]
-    void createView(Predicate<SqlType> isMarked) throws SQLException {
+    void createViewForPlan(Predicate<SqlType> isMarked) throws SQLException {
+        var nulls = new StringJoiner(", ", "(select ", ")");
+        for (int i = 0; i < columns.size(); i++) nulls.add("null::" + columns.get(i).type().carrier() + " as c" + i);
+        createView(nulls.toString(), isMarked);
+    }
+
+    private void createView(String rows, Predicate<SqlType> isMarked) throws SQLException {
         var view = new StringJoiner(", ", "create or replace temporary view " + LockedDatabase.identifier(topic)
-                + " as select ", " from " + LockedDatabase.identifier(function()) + "()");
+                + " as select ", " from " + rows);
         for (int i = 0; i < columns.size(); i++) {
             Column each = columns.get(i);
             view.add(each.type().converted("c" + i, isMarked) + " as " + LockedDatabase.identifier(each.name()));
@@ -156,6 +172,17 @@ final class TopicTable implements AutoCloseable {
     /// The fields in which the query has met NaN.
     List<SqlType> withNaN() {
         return leaves().filter(cells.withNaN::contains).toList();
+    }
+
+    /// Suggests fields for a misspelt one. DuckDB cannot, because the view has only the fields that the query names.
+    void explainMissing(Failure failure) {
+        var all = new TypeSurvey(source.values(topic), FieldSelection.ALL);
+        read(slices.stream().limit(1).map(each -> each.last(NEWEST_OFFSETS)).toList(), all);
+        List<String> known = List.copyOf(all.type().fields().keySet());
+        for (String each : names.columns().names()) {
+            String nearest = known.stream().noneMatch(each::equalsIgnoreCase) ? Spelling.to(each, known) : "";
+            if (!nearest.isEmpty()) failure.hint("did you mean", quoted(nearest));
+        }
     }
 
     private static String quoted(String name) {

@@ -19,20 +19,19 @@ final class TypeMapping {
     private static final int DEPTH_MAX = 24;
     private static final int MEMBERS_MAX = 2_000;
 
-    private final Set<String> extreme;
+    private final TypeSurvey survey;
     /// The fields that have another name in SQL, because one that differs only in letter case came first.
     final Map<String, String> renamed = new LinkedHashMap<>();
 
-    /// @param extreme as in [TypeSurvey]
-    TypeMapping(Set<String> extreme) {
-        this.extreme = extreme;
+    TypeMapping(TypeSurvey survey) {
+        this.survey = survey;
     }
 
     /// Returns the members for the outermost fields.
     ///
     /// @param taken the names that other columns have
-    Map<String, Member> columns(ValueType.Struct value, Set<String> taken) {
-        return members(value, new HashSet<>(taken), "", 0);
+    Map<String, Member> columns(Set<String> taken) {
+        return members(survey.type(), new HashSet<>(taken), "", 0);
     }
 
     private Map<String, Member> members(ValueType.Struct struct, Set<String> taken, String prefix, int depth) {
@@ -55,11 +54,12 @@ final class TypeMapping {
             // Numbers of 32 bits get the wider types, so that a product of two does not overflow.
             case ValueType.Simple.INT32, ValueType.Simple.INT64 -> Simple.BIGINT;
             case ValueType.Simple.FLOAT, ValueType.Simple.DOUBLE ->
-                    extreme.contains(path) ? Simple.JSON : new SqlType.Real(path);
-            case ValueType.Simple.TEXT, ValueType.Simple.BYTES, ValueType.Simple.UNKNOWN -> Simple.VARCHAR;
+                    survey.extreme.contains(path) ? Simple.JSON : new SqlType.Real(path);
+            case ValueType.Simple.TEXT -> survey.withTimes.contains(path) ? new SqlType.SomeTimes() : Simple.VARCHAR;
+            case ValueType.Simple.BYTES, ValueType.Simple.UNKNOWN -> Simple.VARCHAR;
             case ValueType.Decimal(int precision, int scale) -> precision > DIGITS_MAX ? Simple.JSON
                     : new SqlType.Decimal(precision > DIGITS_USUAL ? DIGITS_MAX : DIGITS_USUAL, scale);
-            case ValueType.Time time -> of(time, extreme.contains(path));
+            case ValueType.Time time -> of(time, survey.extreme.contains(path));
             case ValueType.ListOf list -> new SqlType.ListOf(of(list.element(), path, depth + 1));
             case ValueType.MapOf map -> new SqlType.MapOf(of(map.element(), path, depth + 1));
             // Parquet has no struct without fields.

@@ -39,6 +39,8 @@ final class TypeSurvey implements RecordReader {
     /// The dotted paths at which a number has more digits than a double, or a time is beyond those nanoseconds. A
     /// type does not tell that.
     final Set<String> extreme = new HashSet<>();
+    /// The paths at which a schema declares a text, and a value is a timestamp.
+    final Set<String> withTimes = new HashSet<>();
     /// What the schemas of the records declare.
     final Set<Struct> declared = new LinkedHashSet<>();
     private final TopicValues values;
@@ -70,7 +72,7 @@ final class TypeSurvey implements RecordReader {
             if (!(value.tree(wanted) instanceof Map<?, ?> fields)) return EMPTY_ROW;
             ValueType own = types.computeIfAbsent(value.plan(), _ -> declare(value.type()));
             keep(TypeInference.widened(type, fields, own));
-            noteExtremes(fields);
+            note(fields, type);
             objects++;
         } catch (IllegalArgumentException _) {
             // The query fails at this record, if it needs it.
@@ -117,6 +119,7 @@ final class TypeSurvey implements RecordReader {
     void add(TypeSurvey other) {
         keep(TypeInference.common(type, other.type));
         extreme.addAll(other.extreme);
+        withTimes.addAll(other.withTimes);
         declared.addAll(other.declared);
         objects += other.objects;
     }
@@ -130,26 +133,27 @@ final class TypeSurvey implements RecordReader {
                 .hint("or take whole values", "select _value");
     }
 
-    private void noteExtremes(Object value) {
-        if (value instanceof Map<?, ?> fields) {
-            fields.forEach((name, each) -> {
+    /// The elements of a list or a map have its path.
+    private void note(Object value, ValueType place) {
+        switch (place) {
+            case Struct struct when value instanceof Map<?, ?> fields -> fields.forEach((name, each) -> {
                 path.add((String) name);
-                noteExtremes(each);
+                note(each, struct.field((String) name));
                 path.removeLast();
             });
-        } else if (value instanceof List<?> list) {
-            list.forEach(this::noteExtremes);
-        } else if (isExtreme(value)) {
-            // The type of a map's values is at the path of the map.
-            var names = new ArrayList<String>();
-            ValueType place = type;
-            for (String each : path) {
-                while (place instanceof ValueType.ListOf list) place = list.element();
-                if (!(place instanceof ValueType.MapOf)) names.add(each);
-                place = place.field(each);
-                if (place instanceof ValueType.Mixed) return;
+            case ValueType.MapOf map when value instanceof Map<?, ?> entries ->
+                    entries.values().forEach(each -> note(each, map.element()));
+            case ValueType.ListOf list when value instanceof List<?> all ->
+                    all.forEach(each -> note(each, list.element()));
+            case Simple.TEXT -> {
+                if (value instanceof String text && TimeValue.parse(text) instanceof TimeValue time
+                        && time.kind() != TimeValue.Kind.DATE) {
+                    withTimes.add(String.join(".", path));
+                }
             }
-            extreme.add(String.join(".", names));
+            default -> {
+                if (isExtreme(value)) extreme.add(String.join(".", path));
+            }
         }
     }
 

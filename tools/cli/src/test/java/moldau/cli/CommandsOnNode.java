@@ -1,6 +1,8 @@
 package moldau.cli;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +73,20 @@ abstract class CommandsOnNode {
         return ok("", "sql", query, "-o", "json").lines()
                 .map(each -> PlainJson.write(((Map<?, ?>) PlainJson.read(each)).values()))
                 .collect(Collectors.joining()).replace('"', '\'');
+    }
+
+    /// Each line has a query and its [#cells], with an arrow between them. Instead of the cells, it may have `refused:`
+    /// and a part of the error.
+    static void assertAnswers(String lines) {
+        assertAll(lines.lines().map(each -> each.split(" => ")).map(each -> () -> {
+            if (!each[1].startsWith("refused: ")) {
+                assertEquals(each[1], cells(each[0]), each[0]);
+                return;
+            }
+            Said said = say("", "sql", each[0]);
+            boolean isRefused = said.exit() == Exit.FAILED && said.out().isEmpty();
+            assertTrue(isRefused && said.err().contains(each[1].replace("refused: ", "")), each[0] + "\n" + said);
+        }));
     }
 
     static void register(String subject, String file, String schema) throws IOException {

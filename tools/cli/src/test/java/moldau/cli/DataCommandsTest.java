@@ -297,7 +297,7 @@ class DataCommandsTest extends CommandsOnNode {
     }
 
     @Test
-    void nanosecondsAndLongNumbersAreKeptOrSaidToBeCut() {
+    void nanosecondsAndLongNumbersAreKept() {
         fill("precise", """
                 {"seen":"2026-03-01T12:00:00.123456789Z","big":18446744073709551615,"n":9007199254740993}
                 {"seen":"2026-03-01T12:00:01Z","big":1,"n":0.5}
@@ -307,7 +307,6 @@ class DataCommandsTest extends CommandsOnNode {
 
         assertEquals("seen\n2026-03-01 12:00:00.123456789+00\n", sql("select seen from precise where big > 1"));
         assertEquals("d,n,b\n2026-03-01,9007199254740993.0,18446744073709551616\n", cut.out(), cut.err());
-        assertTrue(cut.err().contains("\"seen\" is cut to microseconds"), cut.err());
         ok("", "sql", "from precise", "--file", directory.resolve("precise.parquet").toString());
     }
 
@@ -374,7 +373,7 @@ class DataCommandsTest extends CommandsOnNode {
 
             assertEquals("_value\ncommitted\n", sql("select _value from bids"));
             String remark = say("", "sql", "select count(*) from bids").err();
-            assertTrue(remark.contains("an open transaction holds them back"), remark);
+            assertTrue(remark.contains("their transactions are open or aborted"), remark);
             Said export = say("", "consume", "bids", "--from-beginning", "--exit", "-o", "csv", "--columns", "_value");
             assertEquals("_value\ncommitted\n", export.out());
             assertTrue(export.err().contains("their transactions are open or aborted"), export.err());
@@ -382,21 +381,18 @@ class DataCommandsTest extends CommandsOnNode {
     }
 
     @Test
-    void aValueThatTheSampleDidNotShowIsNeitherRoundedNorDropped() {
+    void aRareValueIsNeitherRoundedNorDropped() {
         fill("mixed", IntStream.range(0, 3_000)
-                .mapToObj(i -> i == 1_500 ? "{\"n\":0.5,\"rare\":true}" : i == 1_501 ? "{\"n\":" : "{\"n\":1}")
+                .mapToObj(i -> i == 1_500 ? "{\"n\":0.5,\"rare\":true}" : "{\"n\":1}")
                 .collect(Collectors.joining("\n")));
 
-        Said sum = say("", "sql", "select sum(n) n from mixed", "-o", "csv");
-
-        assertEquals("n\n2998.5\n", sum.out());
-        assertTrue(sum.err().contains("cannot be decoded to one: 1;"), sum.err());
+        assertEquals("n\n2999.5\n", sql("select sum(n) n from mixed"));
         assertEquals("_key,n,rare\n,0.5,true\n",
                 sql("select * exclude (_timestamp, _partition, _offset) from mixed where n < 1"));
     }
 
     @Test
-    void aColumnThatOneValueMakesTextIsExplainedWhereverThatValueIs() {
+    void aColumnThatOneValueMakesMixedIsRefusedWhereverThatValueIs() {
         for (int odd : new int[] {0, 1_500}) {
             String topic = "prices" + odd;
             fill(topic, IntStream.range(0, 3_000)
@@ -405,7 +401,7 @@ class DataCommandsTest extends CommandsOnNode {
 
             for (String each : List.of("max(price)", "sum(price)")) {
                 Said said = say("", "sql", "select " + each + " from " + topic);
-                assertTrue(said.err().contains("\"price\" is compared and sorted as text"), said.toString());
+                assertTrue(said.out().isEmpty() && said.err().contains("try_cast"), said.toString());
             }
             assertEquals("", say("", "sql", "select max(id) from " + topic).err());
             assertEquals("m\n2999.0\n", sql("select max(try_cast(price as double)) m from " + topic));
@@ -450,8 +446,8 @@ class DataCommandsTest extends CommandsOnNode {
                 {"euros":null,"tokens":0,"huge":1}
                 """.formatted(huge), "--encode");
 
-        assertEquals("e,t,h\n0.30,1.000000000000000003,\"" + huge + "\"\n",
-                sql("select sum(euros) e, sum(tokens) t, max(huge) h from ledger"));
+        assertEquals("e,t\n0.30,1.000000000000000003\n", sql("select sum(euros) e, sum(tokens) t from ledger"));
+        assertEquals("[1][" + huge + "][1]", cells("select huge from ledger"));
     }
 
     @Test
@@ -460,7 +456,7 @@ class DataCommandsTest extends CommandsOnNode {
 
         Said said = say("", "sql", "select sum(amount) from payments");
 
-        assertTrue(said.err().contains("field \"amount\", so that field is the column \"amount_\""), said.err());
+        assertTrue(said.out().isEmpty() && said.err().contains("\"amount_\""), said.err());
         assertEquals("s\n100\n", sql("select sum(amount_) s from payments"));
         assertEquals("", say("", "sql", "select sum(id) from payments").err());
     }
@@ -470,9 +466,9 @@ class DataCommandsTest extends CommandsOnNode {
         String usual = "{\"amount\":1}\n".repeat(1_100);
         fill("respelled", usual + "{\"Amount\":5}\n" + usual);
 
-        Said said = say("", "sql", "select sum(amount) from respelled");
+        Said said = say("", "sql", "select sum(Amount) from respelled");
 
-        assertTrue(said.err().contains("that field is the column \"Amount_\""), said.err());
+        assertTrue(said.err().contains("\"Amount_\""), said.err());
     }
 
     @Test
@@ -480,11 +476,13 @@ class DataCommandsTest extends CommandsOnNode {
         fill("numbered", "0000000000000007 {\"total\":5}\n0000000002dfa7da {\"total\":6}\n", "-f", "%k{hex} %v\\n");
         HttpServer registry = registryThatAnswers(403);
         try {
-            Said said = say("", "sql", "select _key, total from numbered order by 2", "-o", "csv",
-                    "--registry", "http://127.0.0.1:" + registry.getAddress().getPort());
+            String url = "http://127.0.0.1:" + registry.getAddress().getPort();
+            String query = "select _key, total from numbered order by 2";
 
-            assertEquals("_key,total\n0x0000000000000007,5\n0x0000000002dfa7da,6\n", said.out(), said.err());
-            assertTrue(said.err().contains("you may not read schemas"), said.err());
+            assertEquals("_key,total\n7,5\n48211930,6\n",
+                    ok("", "sql", query, "-o", "csv", "--registry", url, "--key-as", "integer"));
+            assertEquals("s\n11\n", ok("", "sql", "select sum(total) s from numbered", "-o", "csv", "--registry", url));
+            assertTrue(say("", "sql", query, "--registry", url).err().contains("--key-as"));
         } finally {
             registry.stop(0);
         }
@@ -502,9 +500,11 @@ class DataCommandsTest extends CommandsOnNode {
         assertEquals("_key\n0xfffffffffffffffe\n0x01020304\nabc\n",
                 sql("select _key from \"binary\" order by _offset"));
         Said said = say("", "sql", "select sum(b._key) s, max(b._value) v, max(o._key) o from \"binary\" b, orders o"
-                + " where o.id = 1", "--key-as", "binary=integer", "--value-as", "binary=uuid", "-o", "csv");
-        assertEquals("s,v,o\n16909058," + uuid + ",\"1\"\n", said.out(), said.err());
-        assertTrue(said.err().contains("--value-as says: 3"), said.err());
+                + " where o.id = 1", "--key-as", "binary=integer", "--value-as", "binary=uuid", "-o", "csv",
+                "--skip-undecodable");
+        assertEquals("s,v,o\n-2," + uuid + ",\"1\"\n", said.out(), said.err());
+        assertTrue(said.err().contains("are left out: 2"), said.err());
+        assertTrue(say("", "sql", "select _key from \"binary\"", "--key-as", "integer").err().contains("M-2083"));
         assertEquals(Exit.USAGE, say("", "consume", "binary", "--key-as", "long").exit());
     }
 

@@ -155,19 +155,14 @@ class PythonDataTest extends CommandsOnNode {
     }
 
     @Test
-    void aQueryThatMeetsNaNSaysSoAndCanPrintStrictJson() {
+    void aBareNaNIsNullInAQuery() {
         fill("readings",
                 "[{\"t\":NaN,\"in\":{\"t\":NaN},\"s\":\"NaN\",\"n\":1},{\"t\":120.5,\"in\":{\"t\":1.5},\"n\":2}]",
                 "--json-values");
 
-        for (String each : List.of("t", "\"in\".t", "(_value->>'t')::double")) {
-            assertTrue(say("", "sql", "select count(*) from readings where " + each + " > 100").err().contains("NaN"));
-        }
-        assertEquals("", say("", "sql", "select sum(n), max(s) from readings").err());
-        assertEquals("[1]", cells("select count(*) from readings where nullif(t, 'NaN'::double) > 100"));
-        assertTrue(say("", "sql", "select t from readings", "-o", "json").err().contains("--strict-json"));
-        assertEquals("{\"t\":null,\"s\":\"NaN\"}\n",
-                ok("", "sql", "select t, s from readings where n = 1", "-o", "json", "--strict-json"));
+        assertEquals("[1,120.5,1.5]", cells("select count(*) filter (t > 100), avg(t), max(\"in\".t) from readings"));
+        assertEquals("{\"t\":null,\"s\":\"NaN\",\"v\":\"NaN\"}\n",
+                ok("", "sql", "select t, s, 'NaN'::double v from readings where n = 1", "-o", "json"));
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// SQL and conditions go by what a schema says that a value means, and print the value as it was written.
+/// SQL and conditions go by what a schema says that a value means, however it is stored.
 @Tag("long")
 @Tag("services")
 class SchemaMeaningTest extends CommandsOnNode {
@@ -51,12 +51,6 @@ class SchemaMeaningTest extends CommandsOnNode {
         return read(topic, "--decode", "--where", condition, "-f", "%o");
     }
 
-    /// Each line has a query and its cells, with an arrow between them.
-    private static void assertAnswers(String lines) {
-        assertAll(lines.lines().map(each -> each.split(" => "))
-                .map(each -> () -> assertEquals(each[1], cells(each[0]), each[0])));
-    }
-
     private static void assertOnlySecondMatches(String topic, String... conditions) {
         assertAll(Stream.of(conditions).map(each -> () -> {
             assertEquals("[1]", cells("select _offset from " + topic + " where " + each), each);
@@ -66,125 +60,44 @@ class SchemaMeaningTest extends CommandsOnNode {
 
     @Test
     void sqlAndConditionsCompareByMeaning() {
-        assertOnlySecondMatches("cdc", "a.due >= '2026-02-01'", "a.due > 20454", "a.ts != '1970-01-02 02:00:00+02:00'",
-                "a.ns > '1970-01-01 00:00:00'", "a.t > '01:00'", "a.tt > '10:00:00'", "a.tt > '12:00:00+02:00'",
-                "a.tz > '2026-03-01 10:00:00'", "made > '2026-03-01 12:00'", "a.s > '2026-03-01 10:00:00'",
-                "a.k > 1250", "a.n > 1.75", "a.n.scale = 0");
+        assertOnlySecondMatches("cdc", "a.due >= '2026-02-01'", "a.ts != '1970-01-02 02:00:00+02:00'",
+                "a.ns > '1970-01-01 00:00:00'", "a.t > '01:00'", "a.tt > '10:00:00'", "a.tz > '2026-03-01 10:00:00'",
+                "a.k > 1250", "a.n > 1.75");
+        for (String each : List.of("a.tt > '12:00:00+02:00'", "made > '2026-03-01 12:00'",
+                "a.s > '2026-03-01 10:00:00'")) {
+            assertEquals("1", offsets("cdc", each), each);
+        }
         assertEquals("1", offsets("cdc", "a.days.* > 2026-01-01"));
         assertEquals("1", offsets("cdc", "a.days.* > 9999-01-01"));
         assertEquals("[2]", cells("select id from cdc where a.days[-1] > now()"));
     }
 
     @Test
-    void aFunctionOnTextsTakesTheDigitsOfATimeWithANoticeAndNeverTheTextOfAConvertedOne() {
-        var digits = say("", "sql", "select length(a.due) n from cdc limit 1", "-o", "csv");
-        assertEquals("n\n5\n", digits.out());
-        assertTrue(digits.err().contains("a.due"), digits.err());
-        var matched = say("", "sql", "select id from cdc where a.due like '2045%'", "-o", "csv");
-        assertEquals("id\n1\n", matched.out());
-        assertTrue(matched.err().contains("a.due"), matched.err());
-
-        for (String each : List.of("length(case when id = 1 then a.ns else a.due end) from cdc",
-                "length(coalesce(a.due, date '2026-01-01')) from cdc", "coalesce(a.due, a.ns) like '2026%' from cdc",
-                "substr(x, 1, 4) from (select coalesce(a.due, a.ns) x from cdc)",
-                "lower(q.due) from (select coalesce(a.due, a.ns) due from cdc) q")) {
-            var refused = say("", "sql", "select " + each);
-            assertEquals("", refused.out(), each);
-            assertTrue(refused.err().contains("M-2081"), each + "\n" + refused.err());
-        }
-    }
-
-    @Test
-    void aTimeIsFollowedThroughAQueryAndPrintedAsWritten() {
+    void aTimeHasATimeTypeAndIsNoNumberOrText() {
         assertAnswers("""
-                select made, a.due from cdc where made < '2026-03-01 12:00' => ['2026-03-01T14:00:00+05:00',20454]
-                select min(made), max(a.tt), arg_max(id, a.s) from cdc => ['2026-03-01T14:00:00+05:00','10:00:00.5Z',2]
-                select list(id order by a.tz) from cdc => [[1,2]]
-                select rank() over (order by made), max(a.tt) over () from cdc order by id limit 1 => [1,'10:00:00.5Z']
-                select a.tt x, count(*) from cdc group by all order by x limit 1 => ['10:00:00Z',1]
-                select a.tt, count(*) from cdc group by 1 order by all limit 1 => ['10:00:00Z',1]
-                select id > 0, max(a.tt), min(id) from cdc group by all order by all => [true,'10:00:00.5Z',1]
-                select a.tt from cdc group by all order by all limit 1 => ['10:00:00Z']
-                select distinct a.tt from cdc order by 1 limit 1 => ['10:00:00Z']
-                select a.tt from cdc union select a.tt from cdc order by tt limit 1 => ['10:00:00Z']
-                select due from (select a.* from cdc order by tz limit 1) => [20454]
-                select due from (select unnest(a) from cdc) where due in ('2026-01-01', '2027-01-01') => [20454]
-                with c(d) as (select a.due from cdc) from c where d < date '2026-01-01' + interval 1 day => [20454]
-                select id from cdc, unnest(a.days) u(d) where d between '2026-01-01' and current_date => [2]
-                select len(list_filter(a.days, lambda d: d > '2026-01-01')) from cdc => [0][2]
-                select id from cdc where a.days[0] > '2026-01-01' and a.ts > a.due and made > a.tz => [2]
-                select id from cdc c where a.tz < (select max(a.tz) from cdc) and c.a.s < now() => [1]
-                select month(a.due), a.ts::date, hour(a.tz), a.due + 1 from cdc limit 1 => [1,'1970-01-02',10,20455]
-                select make_timestamp(a.ts)::date, least(made, a.tz) = made from cdc limit 1 => ['1970-01-02',true]
-                select year(a.due), count(*) from cdc group by year(a.due) order by year(a.due) => [2026,2]
-                select count(*) from cdc where made like '%T13%' and made < '2026-04' and a.tz > '2026-03' => [1]
-                select coalesce(a.due, today()) from cdc where a.due in (select date '2026-01-01') => ['2026-01-01']
-                select case a.due when '2026-01-01' then 1 end, a.due = '20454' from cdc limit 1 => [1,true]
-                select epoch_ms(a.ts // 1000)::date, now() - a.ts > '1 day' from cdc limit 1 => ['1970-01-02',true]
-                with p as (select '2026-03-01 10:00' since) select id from cdc, p where a.tz > since => [2]
-                select id from cdc where made between '2026-03-01' || ' 12:00' and '2026-03-02' => [2]
-                select id from cdc where made > epoch_ms(1772366400000) => [2]
-                select count(*) from cdc where a.tz < lower('X') => [2]
-                select a->>'tz' from cdc where (a->>'$.tz') > '2026-03-01 10:00' => ['2026-03-01T10:00:00.5Z']
-                select a->>'tz' x from cdc group by all order by x limit 1 => ['2026-03-01T10:00:00Z']
-                select max(a->>'tz') from cdc where (a->>'tz') <> '' => ['2026-03-01T10:00:00.5Z']
+                select a.due, a.ts, a.t, a.tz, a.days from cdc => ['2026-01-01','1970-01-02 00:00:00','01:00:00',\
+                '2026-03-01 10:00:00+00',['-infinity']]['2026-02-16','infinity','24:00:00',\
+                '2026-03-01 10:00:00.5+00',['2026-02-16','infinity']]
+                select typeof(a.due), typeof(a.ts), typeof(a.ns), typeof(a.tt), typeof(made) from cdc limit 1 => \
+                ['DATE','TIMESTAMP','TIMESTAMP_NS','TIME','VARCHAR']
+                select month(a.due), a.due + 1, date '2026-01-31' - a.due from cdc limit 1 => [1,'2026-01-02',30]
                 select sum(a.n), sum(a.k) from cdc => [3.5,2500]
-                select a.n, a->>'$.k' from cdc limit 1 => [1.5,'DA==']
-                select column_type from (describe select a.due from cdc order by made) => ['BIGINT']""");
-        assertEquals("max(made)", sql("select max(made) from cdc").lines().findFirst().orElseThrow());
+                select id from cdc where made::timestamptz < '2026-03-01 12:00' => [1]
+                select id from cdc where made < '2026-03-01 12:00' => refused: M-2082
+                select id from cdc where a.due > 20454 => refused: M-2081
+                select a.due * 2 from cdc => refused: M-2081
+                select length(a.due) from cdc => refused: M-2081""");
     }
 
     @Test
-    void aTimeStaysATimeThroughArithmetic() {
-        assertAnswers("""
-                select id from cdc where a.ts > a.due + 30 => [2]
-                select id from cdc where a.due + id between '2026-01-02' and a.tz - interval 58 day => [1]
-                select date '2026-01-31' - a.due, (a.due - a.ts)::varchar from cdc limit 1 => [30,'20453 days']
-                select (a.t + (a.t - a.t))::time, sum(a.t - a.t) = '0 s' from cdc group by a.t order by a.t \
-                => ['01:00:00',true]['00:00:00',true]
-                select id from cdc where (a->>'due') > '2026-02-01' and (a->>'due') <> '' => [2]
-                select nullif(a.due, '2026-01-01'), if(id = 1, a.due, a.ts)::date from cdc => \
-                [null,'2026-01-01']['2026-02-16','infinity']
-                select count(*) from cdc where a.due::timestamp in (select a.due from cdc) => [2]
-                select count(*) over (order by a.due range interval 50 day preceding) from cdc => [1][2]
-                select max(n) from (from range(10000000000) t(n) limit 2) => [1]
-                select greatest(interval 100 hour, interval 3 day, null)::varchar => ['100:00:00']
-                select max(d) from cdc, unnest(a.days) u(d) => [-2147472692]
-                select count(a.due) from range(date '2026-01-01', date '2026-01-09', interval 1 day) r(d) \
-                left join cdc on a.due = d => [1]
-                select list(distinct a.tz order by a.tz)[1] from cdc where id = 1 => ['2026-03-01T10:00:00Z']
-                select a.due + 1 x, max(id) from cdc group by all order by x desc limit 1 => [20501,2]""");
-    }
-
-    @Test
-    void aTimeThatIsTakenAsItIsSpelledGetsANotice() {
-        assertAll(Stream.of("select a.due * 2 from cdc", "from cdc where a.due > id", "select sum(a.due) from cdc",
-                "from cdc where a.due::varchar like '2026%'", "select max(a.due) + 1 from cdc",
-                "select a.due from cdc union select a.ts from cdc", "select list_max(a.days) from cdc",
-                "select max(columns(*)) from (select a.due from cdc)", "from cdc where a.tz > '03/01/2026'",
-                "select length(a.tz) from cdc", "select a.ts - a.ts > 30 from cdc", "select epoch_ms(a.ns) from cdc",
-                "from (select a.due x from cdc) join (select a.ts x from cdc) using (x)").map(each -> () -> {
-                    Said said = say("", "sql", each);
-                    assertTrue(said.exit() == 0 && said.err().startsWith("% cdc: \"a."), each + ": " + said.err());
-                }));
-        assertEquals("", say("", "sql", "select a.due, a.due::bigint * 2, a.due - a.due, count(a.ts), len(a.days),"
-                + " to_json(a) from cdc where a.ts > a.due + 30 group by all").err().replaceAll("(?m)^.*JSON.*\n", ""));
-    }
-
-    @Test
-    void aDurationThatAQueryConvertsToAnotherUnitStaysItsNumber() throws IOException {
+    void aDurationIsAnInterval() throws IOException {
         register("calls-value", "calls.avsc", """
                 {"type":"record","name":"Call","fields":[
                  {"name":"began","type":{"type":"long","connect.name":"io.debezium.time.Timestamp"}},
                  {"name":"took","type":{"type":"long","connect.name":"io.debezium.time.MicroDuration"}}]}""");
         fill("calls", "{\"began\":1000,\"took\":60000000}", "--encode");
 
-        for (String each : List.of("took / 1000", "took / 1e3", "0.001 * took", "took * 60 / (60 * 1_000)")) {
-            String query = "select (began + " + each + ")::bigint from calls";
-            assertEquals("[61000]", cells(query), query);
-            assertTrue(say("", "sql", query).err().contains("takes it as such"), query);
-        }
-        assertEquals("['00:00:31']", cells("select (began + took / 2)::time from calls"));
+        assertEquals("['00:00:31',60000000]", cells("select (began + took / 2)::time, epoch_us(took) from calls"));
     }
 
     @Test
@@ -206,7 +119,9 @@ class SchemaMeaningTest extends CommandsOnNode {
 
         register("other-value", "o.avsc", schema.formatted("shop.Refund", ""));
         assertEquals("[99][98]", cells("select cents - off from mixed"));
-        assertTrue(say("", "sql", "select cents from \"mixed.dead\"").err().contains("different latest versions"));
+        assertAnswers("""
+                select cents from "mixed.dead" => [100]
+                select off from "mixed.dead" => refused: "off" not found""");
     }
 
     @Test
@@ -221,7 +136,7 @@ class SchemaMeaningTest extends CommandsOnNode {
                 {"d":{"year":2026,"month":3,"day":1},"t":{"hours":10},"took":"10s","n":{"value":"Ag=="}}
                 """, "--encode");
 
-        assertOnlySecondMatches("g", "d = '2026-03-01'", "d.year > 0", "t > '09:30'", "took > '9.5s'", "n > 1.5");
+        assertOnlySecondMatches("g", "d = '2026-03-01'", "t > '09:30'", "took > '9.5s'", "n > 1.5");
         fill("g-again", sql("from g"), "--csv", "--schema", "g-value");
         assertEquals(read("g", "--decode"), read("g-again", "--decode"));
     }
@@ -237,8 +152,8 @@ class SchemaMeaningTest extends CommandsOnNode {
                   optional int32 maybe = 5; S was = 6; repeated string tags = 7; }
                 enum S { NEW = 0; SHIPPED = 1; } message I { string sku = 1; int64 n = 2; }""");
 
-        assertEquals("[100,100,'SHIPPED',0,false,null,'NEW',[]]",
-                cells("select cents, total, s, items[1].n, gone, maybe, was, tags from p"));
+        assertEquals("[100,'SHIPPED',0,false,null,'NEW',[]]",
+                cells("select total, s, items[1].n, gone, maybe, was, tags from p"));
         assertEquals("0", offsets("p", "gone = false and items.*.n = 0 and total = 100"));
         assertFalse(read("p", "--decode").contains("gone"));
     }

@@ -30,7 +30,7 @@ class UnreadRecordsTest extends CommandsOnNode {
         assertEquals(new Said(0, "012", ""), search("python", "country = \"DE\""));
         assertEquals("12", search("python", "age > 30").out());
         assertEquals("1", search("python", "in.n < 0").out());
-        assertEquals("[3,1,30.5,2]", cells("select count(*) filter (country = 'DE'), count(*) filter (isnan(age)),"
+        assertEquals("[3,1,30.5,2]", cells("select count(*) filter (country = 'DE'), count(*) filter (age is null),"
                 + " min(age), count(*) filter (isinf(\"in\".n)) from python"));
         assertEquals("[{'n':'Infinity'}]", cells("select \"in\" from python limit 1"));
     }
@@ -56,7 +56,7 @@ class UnreadRecordsTest extends CommandsOnNode {
     void sqlNoticesAValueThatEndsBehindTheFieldsThatItNeeds() {
         Said said = say("", "sql", "select sum(n) n from torn", "-o", "csv");
 
-        assertEquals("n\n1\n", said.out());
-        assertTrue(said.err().contains("cannot be decoded to one: 2"), said.err());
+        assertEquals("", said.out());
+        assertTrue(said.err().contains("offset 1 in torn-0 cannot be decoded"), said.err());
     }
 }

@@ -102,20 +102,16 @@ class SqlMemoryTest {
     }
 
     @Test
-    void memoryThatIsTooLittleForTheProcessLimitsDuckDbAlone() throws Exception {
-        String limit = "select current_setting('memory_limit')";
-        assertEquals(Exit.OK, launch("", limit, "--memory=256").waitFor(), said());
-        assertTrue(said().contains("256.0 MiB") && said().contains("limits only DuckDB"), said());
-
-        assertEquals(Exit.OK, launch("-Xmx1g", limit, "--memory", "512").waitFor(), said());
-        assertTrue(said().contains("512.0 MiB") && said().contains("a Java heap of 102"), said());
+    void aLargeHeapCountsOnlyTowardAnExplicitLimit() throws Exception {
+        assertEquals(Exit.USAGE, launch("-Xmx1g", "select 1", "--memory", "512").waitFor(), said());
+        assertTrue(said().contains("a Java heap of 102"), said());
         assertEquals(Exit.OK, launch("-Xmx1g", "select 1").waitFor(), said());
     }
 
     @Test
     void tooLittleMemoryIsRefusedWithTheRemedy() throws Exception {
-        assertEquals(Exit.USAGE, launch("", "select 1", "--memory=31").waitFor());
-        assertTrue(said().contains("--memory must be at least 32"), said());
+        assertEquals(Exit.USAGE, launch("", "select 1", "--memory=383").waitFor());
+        assertTrue(said().contains("--memory must be at least 384"), said());
 
         String unspillable = "select len(list(range)) from range(100_000_000)";
         assertEquals(Exit.FAILED, launch("", unspillable, "--memory=384").waitFor());
