@@ -1,0 +1,177 @@
+package moldau.cli;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// A query gives the right result, or is refused before it has printed anything.
+@Tag("long")
+@Tag("services")
+class SqlRightOrRefusedTest extends CommandsOnNode {
+    private static String joined(int count, String separator, IntFunction<String> part) {
+        return IntStream.range(0, count).mapToObj(part).collect(Collectors.joining(separator));
+    }
+
+    @Test
+    void aFieldOfSeveralTypesIsShownAndNeedsACastForAllElse() {
+        fill("prices", """
+                {"price":9,"o":{"p":9,"l":[1]},"day":"2026-03-01","x":[5]}
+                {"price":120.4,"o":{"p":"n/a","l":["a"]},"day":"soon","x":1}
+                {"price":"n/a"}
+                """);
+
+        assertAnswers("""
+                select price, o.p, day from prices => [9,9,'2026-03-01'][120.4,'n/a','soon']['n/a',null,null]
+                select max(try_cast(price as double)), count(price), count(distinct price) from prices => [120.4,3,3]
+                select count(*) from prices where (price->>'$') <> 'n/a' and day like '2%' and day <> 'soon' => [1]
+                select max(try_cast(day as date)), max(day::varchar) from prices => ['2026-03-01','soon']
+                select json_group_array(price), arg_max(price, _offset) from prices => [[9,120.4,'n/a'],'n/a']
+                select count(*) from prices p, json_each(p.x) where p._offset = 0 => [1]
+                select max(price) from prices => refused: 'price' is JSON
+                select sum(price) from prices => refused: try_cast
+                select max(o.p) from prices => refused: 'p' is JSON
+                from prices order by price => refused: ordered as text
+                select arg_max(_offset, price) from prices => refused: M-2082
+                select rank() over (order by p) from (select price p from prices) => refused: M-2082
+                select list_max(o.l) from prices => refused: M-2082
+                from prices a join prices b on a.price < b.price => refused: M-2082
+                from prices where _offset < 2 and price = 120 => refused: converted to INTEGER
+                from prices where price like 'n%' => refused: M-2082
+                from prices where price::varchar <> 'n/a' => refused: keeps its quotes
+                select x[1] from prices => refused: count from 0
+                select max(day) from prices => refused: 'day' is text with times
+                from prices where day between '2026-01-01' and '2027-01-01' => refused: M-2082""");
+        assertEquals("price\n9\n120.4\n\"n/a\"\n", sql("select price from prices"));
+    }
+
+    @Test
+    void aRefusalLeavesTheFileAsItWas() throws IOException {
+        fill("broken", "{\"n\":1}\n{\"n\":\nping\n{\"n\":2}\n");
+        Path file = Files.writeString(directory.resolve("kept.parquet"), "kept");
+
+        Said said = say("", "sql", "from broken", "--file", file.toString());
+
+        assertTrue(said.err().contains("M-2083") && said.err().contains("offset 1 in broken-0"), said.err());
+        assertEquals("kept", Files.readString(file));
+        assertEquals("[4,4]", cells("select count(*), count(_value) from broken"));
+        assertEquals("n\n1\n2\n", ok("", "sql", "select n from broken", "--skip-undecodable", "-o", "csv"));
+    }
+
+    @Test
+    void aDeclaredNaNIsShownAndMustBeDealtWithInAComputation() throws IOException {
+        register("heat-value", "heat.avsc", """
+                {"type":"record","name":"H","fields":[{"name":"t","type":"double"},{"name":"o","type":
+                 {"type":"record","name":"O","fields":[{"name":"f","type":"float"},{"name":"g","type":"float"}]}}]}""");
+        fill("heat", """
+                {"t":"NaN","o":{"f":"NaN","g":0.1}}
+                {"t":120.5,"o":{"f":1,"g":2}}
+                """, "--encode");
+
+        assertAnswers("""
+                select t, o from heat where o.g < 1 => ['NaN',{'f':'NaN','g':0.1}]
+                select count(*) from heat where nullif(t, 'NaN') > 100 => [1]
+                select avg(nullif(t, 'NaN'::double)) from heat => [120.5]
+                select max(t) from heat where not isnan(t) => [120.5]
+                select count(*) from heat where t > 100 => refused: t has NaN
+                select count(*) from (select t * o.g x from heat) where x > 100 => refused: t has NaN
+                select sum(t) from heat => refused: nullif
+                select max(o.f) from heat where isfinite(t) or true => refused: o.f has NaN""");
+    }
+
+    @Test
+    void moneyIsExactAndIsNeverRoundedUnasked() {
+        fill("money", "{\"p\":0.1,\"big\":999999999999.99}\n{\"p\":0.2,\"big\":1}\n");
+
+        assertAnswers("""
+                select sum(p) = 0.3, avg(p), sum(p / 4) > 0.0749, max(big * big) from money \
+                => [true,0.15,true,999999999999980000000000.0001]
+                select round(median(p), 9), round(quantile_cont(p, 0.25), 9) from money => [0.15,0.125]
+                select median(_offset), median(date '2026-01-01')::date from money => [0.5,'2026-01-01']
+                select if(p > 0.1, p * 1.19, p) from money => [0.100][0.238]
+                select median(p) filter (p > 0) from money => refused: NAME::double
+                select greatest(sum(p), 0.35) from money => refused: would round""");
+    }
+
+    @Test
+    void whatNoTypeHoldsIsShownExactly() {
+        String many = "0." + "1234567890".repeat(4);
+        fill("fine", """
+                {"n":%s,"far":1e300,"ns":"2026-03-01T12:00:00.123456789Z","end":"0001-01-01T00:00:00Z"}
+                {"n":1,"far":9007199254740993,"ns":"2026-03-01T12:00:01Z","end":"2026-03-01T12:00:00.123456789Z"}
+                """.formatted(many));
+
+        assertAnswers("""
+                select n from fine => [%s][1]
+                select far, "end" from fine where _offset = 1 => [9007199254740993,'2026-03-01T12:00:00.123456789Z']
+                select min(ns), min(hour(ns)) from fine => ['2026-03-01 12:00:00.123456789+00',12]
+                select max(n) from fine => refused: M-2082
+                select n + 1 from fine => refused: try_cast
+                select ns + interval 1 day from fine limit 1 => ['2026-03-02 12:00:00.123456789+00']
+                select ns - ns from fine => refused: cast""".formatted(many));
+    }
+
+    @Test
+    void parquetTakesAnIntervalOnlyIfItHoldsIt() {
+        String file = directory.resolve("spans.parquet").toString();
+
+        ok("", "sql", "select interval 90 minutes i, {'a': interval '1 ms'} s", "--file", file);
+        assertTrue(say("", "sql", "select {'a': interval '1500 us'} s", "--file", file).err().contains("epoch_us"));
+    }
+
+    @Test
+    void aWideTopicLosesNoColumn() {
+        fill("wide", joined(1_200, ",", i -> "\"q" + i + "\":1").transform(it -> "{" + it + "}"));
+        fill("endless", joined(10_001, ",", i -> "\"u" + i + "\":1").transform(it -> "{" + it + "}"));
+
+        assertEquals("[1204]", cells("select count(*) from (describe wide)"));
+        assertEquals("[900]", cells("select " + joined(900, "+", i -> "q" + i) + " as score from wide"));
+        assertAnswers("from endless => refused: M-2085\nselect u10000 from endless => [1]");
+    }
+
+    @Test
+    void aLargeTopicIsReadOnlyAsFarAsAQueryNeeds() {
+        fill("large", joined(30_000, "\n", i -> i == 15_000 ? "{\"n\":0.5,\"rare\":7}" : "{\"n\":1}"));
+
+        assertEquals("[29999.5,7]", cells("select sum(n), max(rare) from large"));
+        assertEquals("['DECIMAL(28,1)']['BIGINT']", cells("select column_type from (describe large) offset 4"));
+        for (String each : new String[] {"from large limit 5", "select n from large where _offset <= 4"}) {
+            assertEquals("% large: records read: 5\n% large: values read for their types: 1005\n",
+                    say("", "sql", each, "--stats").err());
+        }
+    }
+
+    @Test
+    void committedRecordsBehindAnOpenTransactionAreNeverMissing() {
+        fill("held", "first");
+        try (var open = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", server.bootstrapServers(),
+                        "transactional.id", "holder"), new StringSerializer(), new StringSerializer());
+                Producer plain = Producer.open(server.clientSettings())) {
+            open.initTransactions();
+            open.beginTransaction();
+            open.send(new ProducerRecord<>("held", "open"));
+            open.flush();
+            plain.send(Event.of("held", null, new byte[1])).join();
+
+            Said said = say("", "sql", "select count(*) from held", "-X", "default.api.timeout.ms=2500");
+            assertAll(() -> assertEquals("", said.out()), () -> assertTrue(said.err().contains("M-2043"), said.err()));
+            assertEquals("[1]", cells("select count(*) from held where _offset = 0"));
+            open.abortTransaction();
+            assertEquals("[2]", cells("select count(*) from held"));
+        }
+    }
+}
