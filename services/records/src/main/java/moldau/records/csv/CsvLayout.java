@@ -167,7 +167,8 @@ record CsvLayout(char separator, CsvRow header) {
         for (String cell : header.cells().subList(0, header.width())) {
             String name = cell.isBlank() ? "column" + (names.size() + 1) : CsvLine.original(cell.strip());
             if (!seen.add(name)) {
-                throw InputProblems.at(Math.max(1, header.line()), "two columns are called " + InputProblems.quoted(name))
+                throw InputProblems.at(Math.max(1, header.line()),
+                                "two columns are called " + InputProblems.quoted(name))
                         .hint("to import both", "rename one of them");
             }
             names.add(name);

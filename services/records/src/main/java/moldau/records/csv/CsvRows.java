@@ -105,7 +105,8 @@ final class CsvRows implements Closeable {
             chars += length;
             if (index >= CELLS_MAX) throw InputProblems.at(line(), "the row has more than " + CELLS_MAX + " cells");
             if (chars > ROW_CHARS_MAX) {
-                throw InputProblems.at(line(), "the row is longer than " + (ROW_CHARS_MAX >> 20) + " million characters");
+                throw InputProblems.at(line(),
+                        "the row has more than " + (ROW_CHARS_MAX >> 20) + " million characters");
             }
             var text = new String(buffer, from, length);
             source.check(line(), text);

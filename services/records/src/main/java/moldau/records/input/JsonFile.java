@@ -63,7 +63,7 @@ public final class JsonFile {
     /// Describes the layout for the user.
     public String reading() {
         if (arrayField != null) return "the JSON array in " + InputProblems.quoted(arrayField);
-        if (only == JsonToken.START_OBJECT) return "one JSON object (--array-field sends the elements of an array in it)";
+        if (only == JsonToken.START_OBJECT) return "one JSON object (--array-field splits an array in it)";
         return only == JsonToken.START_ARRAY ? "a JSON array" : "JSON values";
     }
 

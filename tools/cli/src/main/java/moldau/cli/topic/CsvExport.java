@@ -95,7 +95,7 @@ final class CsvExport {
         if (!(columns.lacking(fields) instanceof String column)) return;
         Received record = fields.stored();
         throw Failure.of(Exit.FAILED, "M-2045 COLUMNS_DO_NOT_FIT", "the export stops before offset " + record.offset()
-                        + " of " + record.topic() + "-" + record.partition() + ", because that record needs the column '"
+                        + " of " + record.topic() + "-" + record.partition() + ", because it needs the column '"
                         + Printable.escape(column) + "', which the header lacks")
                 .hint("to find all columns first", "--exit")
                 .hint("to choose them", "--columns a,b, where _value is the whole value and _headers has the headers");

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import moldau.base.failure.Failure;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Event;
 import moldau.client.Refused;
@@ -56,11 +55,12 @@ final class TopicRules {
         return new TopicRules(topic, settings);
     }
 
-    /// @throws Failure if the brokers would refuse the record, or retention would delete it at once
+    /// @throws moldau.base.failure.Failure if the brokers would refuse the record, or retention would delete it at once
     void check(Event event, long line) {
         long bytes = OVERHEAD_BYTES + length(event.key()) + length(event.value());
         for (String each : List.of(REQUEST_SIZE, MESSAGE_SIZE)) {
-            if (exceeds(bytes, each)) throw InputProblems.at(line, "the record has " + bytes + " bytes, and " + stated(each));
+            if (!exceeds(bytes, each)) continue;
+            throw InputProblems.at(line, "the record has " + bytes + " bytes, and " + stated(each));
         }
         if (event.key() == null && hasPolicy("compact")) {
             throw InputProblems.at(line, "the record has no key, which a compacted topic requires")
