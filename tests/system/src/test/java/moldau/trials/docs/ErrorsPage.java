@@ -129,7 +129,8 @@ final class ErrorsPage {
 
     private static Set<String> ownCodes() throws IOException {
         var codes = new TreeSet<String>();
-        try (Stream<Path> files = Files.walk(Page.ROOT.resolve("tools"))) {
+        try (Stream<Path> files =
+                Stream.concat(Files.walk(Page.ROOT.resolve("tools")), Files.walk(Page.ROOT.resolve("services")))) {
             for (Path file : files.filter(each -> each.toString().matches(".*/src/main/java/.*\\.java")).toList()) {
                 OWN_CODE.matcher(Files.readString(file)).results().forEach(found -> codes.add(found.group(1)));
             }
