@@ -82,16 +82,17 @@ public final class RegistryConversion implements Converter {
         }
         if (sinkTypes.size() >= SCHEMAS_MAX) sinkTypes.clear();
         var text = (Decoded.Text) decoded;
-        if (text.tree() == null) return SchemaAndValue.NULL;
-        Object value = text.tree() instanceof NamedBranch branch ? branch.value() : text.tree();
+        Object tree = text.tree();
+        if (tree == null) return SchemaAndValue.NULL;
+        Object value = tree instanceof NamedBranch branch ? branch.value() : tree;
         var read = new Read(topic, decoder.lastSchema(),
                 value instanceof NamedRecord named ? named.name() : decoder.lastMessage());
         OptionalDefaults ofTopic = defaults.computeIfAbsent(topic, _ -> new OptionalDefaults());
         try {
-            SchemaAndValue converted = converted(read, text);
+            SchemaAndValue converted = converted(read, text, tree);
             if (!ofTopic.takeChange()) return converted;
             forgetTypesOf(topic);
-            return converted(read, text);
+            return converted(read, text, tree);
         } catch (RegistryError e) {
             throw failure(e);
         } finally {
@@ -100,9 +101,9 @@ public final class RegistryConversion implements Converter {
         }
     }
 
-    private SchemaAndValue converted(Read read, Decoded.Text text) {
+    private SchemaAndValue converted(Read read, Decoded.Text text, Object tree) {
         SinkType type = sinkTypes.computeIfAbsent(read, _ -> sinkType(read, text.id(), text.format()));
-        return new SchemaAndValue(type.schema(), type.value(text.tree(), part.subject(read.topic)));
+        return new SchemaAndValue(type.schema(), type.value(tree, part.subject(read.topic)));
     }
 
     private void forgetTypesOf(String topic) {

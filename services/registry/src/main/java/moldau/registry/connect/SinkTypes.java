@@ -9,7 +9,6 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -28,6 +27,7 @@ import moldau.records.format.DataType;
 import moldau.records.format.Declaration;
 import moldau.records.format.NamedBranch;
 import moldau.records.format.NamedRecord;
+import moldau.records.format.TimeValue;
 import moldau.records.json.PlainJson;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
@@ -169,7 +169,8 @@ final class SinkTypes {
             case TIMESTAMP -> typed(Timestamp.builder(), place, it -> java.util.Date.from((Instant) meaning.apply(it)));
             case TIME_OF_DAY -> type.type().isCount() || settings.cutsTimes()
                     ? typed(Time.builder(), place, it -> new java.util.Date(((Duration) meaning.apply(it)).toMillis()))
-                    : typed(SchemaBuilder.string(), place, it -> clock((Duration) meaning.apply(it)));
+                    : typed(SchemaBuilder.string(), place,
+                            it -> TimeValue.of(TimeValue.Kind.TIME_OF_DAY, (Duration) meaning.apply(it)).toString());
             case DURATION -> text(place);
         };
     }
@@ -177,11 +178,6 @@ final class SinkTypes {
     /// Whether this is a `google.type.Date` of which no part is set.
     private static boolean isEmptyDate(Object value) {
         return value instanceof Map<?, ?> parts && parts.values().stream().allMatch(BigDecimal.ZERO::equals);
-    }
-
-    private static String clock(Duration sinceMidnight) {
-        return sinceMidnight.equals(Duration.ofDays(1)) ? "24:00:00"
-                : DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(sinceMidnight.toNanos()));
     }
 
     private static java.util.Date inUtc(LocalDateTime time) {

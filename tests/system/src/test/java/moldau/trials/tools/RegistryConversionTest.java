@@ -340,6 +340,18 @@ class RegistryConversionTest {
     }
 
     @Test
+    void anotherScaleOrUnitStopsASourceAndTheErrorNamesTheWayRound() {
+        Schema millis = SchemaBuilder.int64().name("io.debezium.time.Timestamp").build();
+        Schema micros = SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").build();
+        converter().fromConnectData("scale", Decimal.schema(2), new BigDecimal("1.50"));
+        converter().fromConnectData("unit", millis, 1L);
+
+        assertFailsNaming("moldau schema config scale-value --compatibility none",
+                () -> converter().fromConnectData("scale", Decimal.schema(4), new BigDecimal("1.5000")));
+        assertFailsNaming("unit-value --compatibility none", () -> converter().fromConnectData("unit", micros, 1L));
+    }
+
+    @Test
     void nobodyWritesByASchemaWithARuleForWriting() {
         for (String mode : List.of("WRITEREAD", "READ")) {
             Object rules = Map.of("domainRules", List.of(Map.of("name", "hide", "type", "ENCRYPT", "mode", mode)));
