@@ -71,11 +71,21 @@ class PostgresAgreesTest {
             filtersCountTheSame(shell, node);
             // Debezium asks the catalog for defaults when it reads a change, so each round waits for the one before.
             for (int round = 0; round < ALTERATIONS; round++) {
-                assertEquals("", psql(shell, ofAll(RandomTable::change)));
+                var changes = new StringBuilder();
+                for (RandomTable each : tables) changes.append(allowed(shell, each, each.change()));
+                assertEquals("", psql(shell, changes.toString()));
                 awaitEqualCopies(shell);
             }
-            assertTrue(shell.output(WORKER).contains("support the setting value.converter.rule.executors"));
+            assertTrue(shell.output(WORKER).contains("no use for the setting value.converter.schemas.cache.config"));
         }
+    }
+
+    /// The registry takes another unit of a time only at the level `NONE`.
+    private static String allowed(PageSession shell, RandomTable table, String change) throws Exception {
+        if (change.contains("type timestamp(6)")) {
+            shell.type("./moldau schema config shop.public." + table.name + "-value --compatibility none");
+        }
+        return change;
     }
 
     private String ofAll(Function<RandomTable, String> statements) {
@@ -110,7 +120,7 @@ class PostgresAgreesTest {
                 topic.prefix=shop
                 topic.creation.default.partitions=1
                 topic.creation.default.replication.factor=1
-                value.converter.rule.executors=none
+                value.converter.schemas.cache.config=10
                 """.formatted(port));
         shell.save("sink.properties", CONVERTERS + """
                 name=sink
