@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,13 +63,7 @@ final class RecordExport {
 
     /// Reads the records once, to say which cells the file would change.
     List<String> notices(Call call) {
-        return notices(survey(call, new CsvColumns(isPlain(call))), "Plain CSV");
-    }
-
-    private List<String> notices(CsvCells cells, String plainOption) {
-        var notices = new ArrayList<>(cells.notices(plainOption));
-        if (search.unevolved() != null) notices.add("older records without the defaults of the latest schema");
-        return notices;
+        return survey(call, new CsvColumns(isPlain(call))).notices("Plain CSV");
     }
 
     private static boolean isPlain(Call call) {
@@ -100,7 +93,7 @@ final class RecordExport {
     void send(Call call, String topic) throws IOException {
         var columns = new CsvColumns(isPlain(call));
         CsvCells cells = survey(call, columns);
-        List<String> notices = notices(cells, "plain=true");
+        List<String> notices = cells.notices("plain=true");
         if (!notices.isEmpty()) call.notice(String.join(". ", notices));
         call.download("text/csv; charset=utf-8", topic + ".csv", out -> {
             Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);

@@ -175,13 +175,7 @@ final class RecordSearch implements LazyRecord.Parts {
             sentences.add(String.format(Locale.ROOT, text, undecodedCount, firstUndecoded));
         }
         if (unread().count() > undecodedCount) sentences.add(sentence(unread().remark()));
-        if (unevolved() != null) sentences.add(unevolved());
         return sentences.isEmpty() ? null : String.join(" ", sentences);
-    }
-
-    /// A sentence about a latest schema that could not be found out; null if there is none.
-    String unevolved() {
-        return latest.remark() == null ? null : sentence(latest.remark());
     }
 
     private static String sentence(String clause) {

@@ -31,7 +31,6 @@ final class FieldComparison implements Predicate<RecordFields> {
     private static final int INCOMPARABLE = Integer.MIN_VALUE;
 
     private final FieldPath path;
-    private final UnreadRecords unread;
     private final String sign;
     private final Object wanted;
     /// Null unless the wanted value is a time.
@@ -46,14 +45,9 @@ final class FieldComparison implements Predicate<RecordFields> {
     private boolean wasCompared;
     /// A value of the field that could not be compared with the wanted one.
     private Object incomparable;
-    /// A number that was compared with a time, and may count days although no schema says so.
-    private Object smallNumber;
-    private boolean hasSeenLikelyTime;
 
-    /// @param unread counts the records in which the field cannot be looked for
     /// @throws IllegalArgumentException if `value` is not a value
-    FieldComparison(FieldPath path, String sign, String value, UnreadRecords unread) {
-        this.unread = unread;
+    FieldComparison(FieldPath path, String sign, String value) {
         this.path = path;
         this.sign = sign.equals("==") ? "=" : sign.equals("<>") ? "!=" : sign.toLowerCase(Locale.ROOT);
         this.wanted = value(value);
@@ -102,7 +96,6 @@ final class FieldComparison implements Predicate<RecordFields> {
             long timeMs = record.stored().timestampMs();
             if (timeMs >= 0 && timeMs < TIME_MAX_MS) return acceptsOrder(orderOfTime(Instant.ofEpochMilli(timeMs)));
         }
-        if (unread.check(record, path)) return false;
         if (!isKnown) isKnown = path.isKnownIn(record);
         for (Object each : path.allIn(record)) if (accepts(each)) return true;
         return false;
@@ -161,12 +154,7 @@ final class FieldComparison implements Predicate<RecordFields> {
             return number == null ? orderOfInfinite(found) : number.compareTo(other);
         }
         Instant time = wantedTime == null ? null : time(found);
-        if (time != null) {
-            boolean isSmall = found instanceof BigDecimal number && number.abs().compareTo(DAYS_MAX) < 0;
-            if (isSmall && !time.equals(Instant.EPOCH)) smallNumber = found;
-            hasSeenLikelyTime |= !isSmall;
-            return orderOfTime(time);
-        }
+        if (time != null) return orderOfTime(time);
         if (!(found instanceof String text && wanted instanceof String other)) return INCOMPARABLE;
         LocalTime timeOfDay = wantedTimeOfDay == null ? null : TimeText.timeOfDay(text);
         if (timeOfDay != null) return timeOfDay.compareTo(wantedTimeOfDay);
@@ -198,26 +186,20 @@ final class FieldComparison implements Predicate<RecordFields> {
 
     private static Instant time(Object found) {
         BigDecimal number = RecordFields.number(found);
-        if (number != null) return EpochUnit.mayBeDate(number.toString()) ? null : TimeText.ofEpoch(number);
-        return found instanceof String text ? TimeText.parse(text) : null;
+        if (number == null) return found instanceof String text ? TimeText.parse(text) : null;
+        // Without a schema, nobody knows whether such a number counts days, or is a date without separators.
+        boolean isSmall = number.signum() > 0 && number.compareTo(DAYS_MAX) < 0;
+        return isSmall || EpochUnit.mayBeDate(number.toString()) ? null : TimeText.ofEpoch(number);
     }
 
     boolean hasRemark() {
-        return mayCountDays() || !wasCompared && !(wanted == null && sign.equals("="));
+        return !wasCompared && (!isKnown || incomparable != null);
     }
 
-    private boolean mayCountDays() {
-        return smallNumber != null && !hasSeenLikelyTime;
-    }
-
-    /// Why none of the records so far could be compared, or why the result is doubtful; otherwise null.
+    /// Why none of the records so far could be compared; otherwise null.
     String remark() {
         if (!hasRemark()) return null;
         String name = "“" + Printable.escape(path.toString()) + "”";
-        if (mayCountDays()) {
-            return name + " has numbers such as " + smallNumber + ", which were taken for seconds since 1970 because"
-                    + " no schema gives their unit; if they count days, compare them with a number";
-        }
         if (incomparable == null) return "none of the records that were read has " + name;
         return name + " has values such as " + shown(incomparable) + ", which cannot be compared with " + shown(wanted);
     }

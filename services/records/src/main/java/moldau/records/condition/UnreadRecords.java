@@ -15,6 +15,7 @@ public final class UnreadRecords {
     /// The first such record, without its contents, and what is wrong with it.
     private String firstPlace;
     private String firstFlaw;
+    private String lastCorruption;
 
     /// Counts a record if the part in which `path` names a field has no fields. Each record counts once.
     ///
@@ -34,7 +35,10 @@ public final class UnreadRecords {
             firstFlaw = flaw.text();
         }
         count++;
-        if (flaw.isCorrupt()) corruptCount++;
+        if (flaw.isCorrupt()) {
+            corruptCount++;
+            lastCorruption = "at " + place + ", " + Printable.escape(flaw.text());
+        }
         return flaw.isCorrupt();
     }
 
@@ -45,6 +49,11 @@ public final class UnreadRecords {
     /// How many of the records are not just a text or a number.
     public long corruptCount() {
         return corruptCount;
+    }
+
+    /// Where the last of the corrupt records is, and what is wrong with it; null if there is none.
+    public String lastCorruption() {
+        return lastCorruption;
     }
 
     /// Returns a clause about these records, or null if there are none.

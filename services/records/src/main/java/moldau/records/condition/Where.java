@@ -37,8 +37,10 @@ public final class Where implements Predicate<Received> {
             + "|is\\s+(?:not\\s+)?null|(?:is|eq|ne|gt|lt|matches|startswith|endswith|contains)\\s+[\"'].*)");
     private static final Pattern LONE_NAME = Pattern.compile("(key|value|header)\\..*|key|value|header");
     private static final int NAMES_SUGGESTED = 12;
+    private static final FieldPath WHOLE_VALUE = FieldPath.of("value");
 
-    private record Test(LazyRecord.Need need, Predicate<RecordFields> predicate) {}
+    /// @param path the part without which the test has no answer; null if there is none
+    private record Test(LazyRecord.Need need, FieldPath path, Predicate<RecordFields> predicate) {}
 
     /// A record is wanted if it passes all tests of one of these lists. The cheapest come first.
     private final List<Test[]> alternatives = new ArrayList<>();
@@ -97,16 +99,16 @@ public final class Where implements Predicate<Received> {
     }
 
     private Test test(String part) {
-        if (part.isEmpty()) return new Test(LazyRecord.Need.NOTHING, _ -> true);
+        if (part.isEmpty()) return new Test(LazyRecord.Need.NOTHING, null, _ -> true);
         Matcher found = COMPARISON.matcher(part);
         if (found.matches()) {
             String name = found.group(1);
             FieldPath path = name.startsWith("`")
                     ? FieldPath.ofValue(name.substring(1, name.length() - 1)) : FieldPath.of(name);
             String sign = found.group(found.group(2) == null ? 3 : 2);
-            comparisons.add(new FieldComparison(path, sign, found.group(4), unread));
+            comparisons.add(new FieldComparison(path, sign, found.group(4)));
             used = used.and(path.selection());
-            return new Test(path.need(), comparisons.getLast());
+            return new Test(path.need(), path, comparisons.getLast());
         }
         if (OTHER_SYNTAX.matcher(part).matches()) {
             throw new IllegalArgumentException("“" + part + "” is not understood: compare a field using =, !=, <, <=,"
@@ -118,7 +120,8 @@ public final class Where implements Predicate<Received> {
         }
         var word = new WordSearch(unquoted(part));
         used = FieldSelection.ALL;
-        return new Test(LazyRecord.Need.BOTH, fields -> word.isIn(fields.keyText()) || word.isIn(fields.valueText()));
+        return new Test(LazyRecord.Need.BOTH, WHOLE_VALUE,
+                fields -> word.isIn(fields.keyText()) || word.isIn(fields.valueText()));
     }
 
     private static String unquoted(String part) {
@@ -138,19 +141,32 @@ public final class Where implements Predicate<Received> {
         return matches(new LazyRecord(record));
     }
 
-    /// Decodes no more of the record than the answer needs.
+    /// Decodes no more of the record than the answer needs. If the answer depends on a part that cannot be read, the
+    /// record does not match, and is counted in [#unread].
     public boolean matches(LazyRecord record) {
         hasSeenRecord = true;
         boolean isWanted = false;
+        Test unanswered = null;
         for (Test[] tests : alternatives) {
             boolean mayPass = !isWanted;
+            Test open = null;
             for (Test each : tests) {
                 // A comparison sees every record until it has found its field, or it would report it as missing.
-                if (mayPass || hasRemark(each)) mayPass &= each.predicate.test(record.with(each.need, used));
+                if (!mayPass && !hasRemark(each)) continue;
+                RecordFields fields = record.with(each.need, used);
+                RecordFields.Flaw flaw = each.path == null ? null : each.path.flawIn(fields);
+                if (flaw == null || !flaw.isCorrupt()) {
+                    if (flaw != null) unread.check(fields, each.path);
+                    mayPass &= each.predicate.test(fields);
+                } else if (each.path != WHOLE_VALUE || !each.predicate.test(fields)) {
+                    open = each;
+                }
                 if (someNames.isEmpty() && hasRemark(each)) someNames = record.whole().paths(NAMES_SUGGESTED);
             }
-            isWanted |= mayPass;
+            if (mayPass && open != null) unanswered = open;
+            isWanted |= mayPass && open == null;
         }
+        if (!isWanted && unanswered != null) unread.check(record.with(unanswered.need, used), unanswered.path);
         return isWanted;
     }
 

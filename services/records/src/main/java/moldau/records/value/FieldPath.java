@@ -8,6 +8,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.client.Received;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeValue;
@@ -116,7 +118,7 @@ public final class FieldPath {
     /// Returns why the key or the value in which this path names a field has no fields, or why that field is not
     /// known; otherwise null.
     public RecordFields.Flaw flawIn(RecordFields fields) {
-        if (inner == null || part == Part.HEADER) return null;
+        if (inner == null || part == Part.HEADER) return part == Part.VALUE ? fields.undecodable() : null;
         String doubt = part == Part.VALUE ? fields.doubtAbout(outermost) : null;
         return doubt == null ? fields.flaw(part == Part.KEY) : new RecordFields.Flaw(doubt, true);
     }
@@ -200,7 +202,7 @@ public final class FieldPath {
                     .orElse(null);
         }
         if (inner != null && part == Part.VALUE && fields.doubtAbout(outermost) instanceof String doubt) {
-            throw new IllegalArgumentException(doubt);
+            throw Failure.of(Exit.FAILED, "M-2054 LATEST_SCHEMA_UNKNOWN", doubt);
         }
         if (inner != null || part != Part.KEY && part != Part.VALUE) {
             Object found = in(fields);

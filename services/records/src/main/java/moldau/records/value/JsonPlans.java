@@ -29,17 +29,22 @@ final class JsonPlans {
     }
 
     TypedValue typed(ByteBuffer bytes) {
+        try {
+            return embedded(bytes) instanceof TypedValue payload ? payload : plain(bytes);
+        } catch (IllegalArgumentException _) {
+            // Other JSON may have fields with the same two names.
+            return plain(bytes);
+        }
+    }
+
+    /// See [RecordDecoder#byEmbeddedSchema].
+    TypedValue embedded(ByteBuffer bytes) {
         EmbeddedSchema own = EmbeddedSchema.of(bytes);
-        if (own == null) return plain(bytes);
+        if (own == null) return null;
         ReadingPlan plan = embedded.get(own.schema());
         if (plan == null) {
             meter.need((long) own.schema().remaining() * PlainJson.VALUE_BYTES / 4);
-            try {
-                plan = new ReadingPlan(own.plan(), meter);
-            } catch (IllegalArgumentException _) {
-                // Other JSON may have fields with these two names.
-                return plain(bytes);
-            }
+            plan = new ReadingPlan(own.plan(), meter);
             if (embedded.size() == SCHEMAS_MAX) embedded.clear();
             embedded.put(ByteBuffer.allocate(own.schema().remaining()).put(own.schema()).flip(), plan);
         }

@@ -11,6 +11,7 @@ import moldau.records.format.MeaningSink;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.ValuePlan;
 import moldau.records.format.ValueSink;
+import moldau.records.format.ValueTree;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
@@ -34,6 +35,8 @@ public final class ReadingPlan {
 
     /// Null for JSON that names no schema of the registry.
     private final ParsedSchema writer;
+    /// The writer's id or GUID, for errors.
+    private final String name;
     private final String message;
     private final LatestSchemas.Latest latest;
     private final BiConsumer<ByteBuffer, ValueSink> reader;
@@ -41,11 +44,13 @@ public final class ReadingPlan {
     private final ValuePlan evolved;
     private final MemoryMeter meter;
     private final MeaningSink[] sinks = new MeaningSink[Form.values().length];
+    private boolean isTooDeep;
     private ValueType type;
     private List<ValueType> rivalTypes;
 
     /// @param message of Protobuf; null for other formats
-    ReadingPlan(ParsedSchema writer, LatestSchemas.Latest latest, String message, MemoryMeter meter) {
+    ReadingPlan(String name, ParsedSchema writer, LatestSchemas.Latest latest, String message, MemoryMeter meter) {
+        this.name = name;
         this.writer = writer;
         this.message = message;
         this.latest = latest;
@@ -59,6 +64,7 @@ public final class ReadingPlan {
     ///
     /// @param declared null if nothing describes it
     public ReadingPlan(ValuePlan declared, MemoryMeter meter) {
+        this.name = null;
         this.writer = null;
         this.message = null;
         this.latest = LatestSchemas.Latest.NONE;
@@ -73,19 +79,48 @@ public final class ReadingPlan {
         try {
             return ValuePlan.of(writer, later, message);
         } catch (StackOverflowError _) {
+            isTooDeep = true;
             return ValuePlan.open();
         }
     }
 
+    /// Whether the values have no type, only because their schema is nested too deeply.
+    public boolean isTooDeep() {
+        return isTooDeep;
+    }
+
     void read(ByteBuffer payload, Form form, FieldSelection wanted, ValueSink sink) {
+        try {
+            reader.accept(payload.duplicate(), sink(form).into(wanted, sink));
+        } catch (IllegalArgumentException e) {
+            throw name == null ? e : new IllegalArgumentException(mismatch(name, e), e);
+        }
+    }
+
+    static String mismatch(String schemaName, IllegalArgumentException e) {
+        return "the data does not match schema " + schemaName + ": " + e.getMessage();
+    }
+
+    private MeaningSink sink(Form form) {
         if (sinks[form.ordinal()] == null) {
             sinks[form.ordinal()] = new MeaningSink(form.isByLatest ? evolved : written, form.isReversible, meter);
         }
-        reader.accept(payload.duplicate(), sinks[form.ordinal()].into(wanted, sink));
+        return sinks[form.ordinal()];
+    }
+
+    /// Returns what a tree means if this plan's schema describes it, although it was read as a part of another value.
+    public Object meaningOf(Object stored) {
+        var tree = new ValueTree(true);
+        ValueTree.push(stored, sink(Form.MEANT).into(FieldSelection.ALL, tree));
+        return tree.value();
     }
 
     Object stored(ByteBuffer payload, JsonSpelling spelling) {
-        return writer.decode(payload.duplicate(), spelling, meter);
+        try {
+            return writer.decode(payload.duplicate(), spelling, meter);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(mismatch(name, e), e);
+        }
     }
 
     /// Returns null for JSON that names no schema of the registry.

@@ -142,13 +142,30 @@ public final class RecordDecoder {
     /// @throws IllegalArgumentException if it is known already that it cannot be decoded
     /// @throws RegistryError if the registry does not give its schema
     public TypedValue typed(LatestSchemas latest, Received record) {
-        return switch (open(record, record.value(), SchemaMark.VALUE, valueAs, latest)) {
+        return switch (opened(latest, record)) {
             case Opened opened -> opened.value;
             case Decoded.Text text -> typed(ByteBuffer.wrap(text.text().getBytes(StandardCharsets.UTF_8)));
-            case Decoded.Undecodable(String why) -> throw new IllegalArgumentException(why);
-            case Decoded.Unanswered(RegistryError why) -> throw why;
             case null, default -> typed(ByteBuffer.wrap(record.value()));
         };
+    }
+
+    /// As [#typed(LatestSchemas, Received)], by the writer's schema. Returns null if the value names none.
+    public TypedValue bySchema(Received record) {
+        return opened(null, record) instanceof Opened opened ? opened.value : null;
+    }
+
+    private Object opened(LatestSchemas latest, Received record) {
+        Object found = open(record, record.value(), SchemaMark.VALUE, valueAs, latest);
+        if (found instanceof Decoded.Undecodable(String why)) throw new IllegalArgumentException(why);
+        if (found instanceof Decoded.Unanswered(RegistryError why)) throw why;
+        return found;
+    }
+
+    /// Prepares the payload of JSON that carries a schema of Kafka Connect. Returns null for other bytes.
+    ///
+    /// @throws IllegalArgumentException if that schema is not valid
+    public TypedValue byEmbeddedSchema(ByteBuffer bytes) {
+        return json.embedded(bytes);
     }
 
     /// Prepares JSON that names no schema. If it carries one of Kafka Connect, its payload is the value.
@@ -201,12 +218,8 @@ public final class RecordDecoder {
         try {
             return new Decoded.Text(value, format, schema.id, spelling, wanted);
         } catch (IllegalArgumentException e) {
-            return mismatch(schema, e);
+            return new Decoded.Undecodable(e.getMessage());
         }
-    }
-
-    private static Decoded mismatch(Named schema, IllegalArgumentException e) {
-        return new Decoded.Undecodable("the data does not match schema " + schema + ": " + e.getMessage());
     }
 
     /// Returns an [Opened], or the [Decoded] of bytes that have no schema.
@@ -237,7 +250,7 @@ public final class RecordDecoder {
             ReadingPlan plan = plan(named, latest);
             return plan == null ? silence.failure : new Opened(new TypedValue(plan, payload), found.type, named);
         } catch (IllegalArgumentException e) {
-            return mismatch(named, e);
+            return new Decoded.Undecodable(ReadingPlan.mismatch(named.toString(), e));
         }
     }
 
@@ -248,7 +261,7 @@ public final class RecordDecoder {
         ReadingPlan plan = kept == null ? null : kept.get();
         if (plan != null || latest != null && silence != null && silence.isFailing()) return plan;
         try {
-            plan = new ReadingPlan(lastSchema, latest == null ? LatestSchemas.Latest.NONE
+            plan = new ReadingPlan(named.toString(), lastSchema, latest == null ? LatestSchemas.Latest.NONE
                     : latest.of(named.topic, named.id, named.guid, lastSchema), lastMessage, meter);
             if (plans.size() == PLANS_MAX) plans.clear();
             plans.put(key, new SoftReference<>(plan));

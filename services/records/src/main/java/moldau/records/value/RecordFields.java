@@ -40,6 +40,7 @@ public final class RecordFields {
     /// The value as [#value] has read it; null if it has no fields.
     private TypedValue typedValue;
     private Object exportedValue = UNPARSED;
+    private Flaw undecodable;
     /// The decoded key and value. Each is null unless it was decoded.
     private Decoded.Text decodedKey;
     private Decoded.Text decodedValue;
@@ -75,7 +76,12 @@ public final class RecordFields {
     void setUndecodable(boolean isKey, String why) {
         var flaw = new Flaw("the " + (isKey ? "key" : "value") + " cannot be decoded: " + why, true);
         if (isKey) key = flaw;
-        else value = flaw;
+        else undecodable = flaw;
+    }
+
+    /// Why the value could not be decoded by the schema that it names, or as the user has chosen; otherwise null.
+    Flaw undecodable() {
+        return undecodable;
     }
 
     /// Returns the key in a form that encodes to the same bytes again, which includes the names of union branches.
@@ -176,7 +182,9 @@ public final class RecordFields {
 
     /// The value as an object or a list, by the reader's schema; null if it is neither.
     Object value() {
-        if (value == UNPARSED) value = structure(false, decodedValue, stored.value());
+        if (value == UNPARSED) {
+            value = undecodable != null ? undecodable : structure(false, decodedValue, stored.value());
+        }
         return value instanceof Flaw ? null : value;
     }
 

@@ -28,8 +28,16 @@ public record TypedValue(ReadingPlan plan, ByteBuffer payload) {
         return tree(ReadingPlan.Form.MEANT, wanted);
     }
 
+    /// Returns the whole value as a [ValueTree] that names ambiguous branches.
+    public Object treeWithBranches() {
+        return tree(ReadingPlan.Form.MEANT, FieldSelection.ALL, new ValueTree(true));
+    }
+
     Object tree(ReadingPlan.Form form, FieldSelection wanted) {
-        var tree = new ValueTree(form == ReadingPlan.Form.EXPORTED);
+        return tree(form, wanted, new ValueTree(form == ReadingPlan.Form.EXPORTED));
+    }
+
+    private Object tree(ReadingPlan.Form form, FieldSelection wanted, ValueTree tree) {
         plan.read(payload, form, wanted, tree);
         return tree.value();
     }

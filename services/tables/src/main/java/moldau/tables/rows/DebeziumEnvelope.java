@@ -1,12 +1,13 @@
 package moldau.tables.rows;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import moldau.records.format.DataType;
+import moldau.records.format.ValueType;
 import moldau.records.json.PlainJson;
 
 /// How Debezium spells the change of a database's row.
@@ -29,9 +30,9 @@ final class DebeziumEnvelope {
     private DebeziumEnvelope() {}
 
     /// Returns the type of the row, or null if this is no envelope.
-    static DataType.Fields rowOf(DataType.Fields value) {
-        boolean isEnvelope = value.types().keySet().containsAll(FIELDS);
-        return isEnvelope && value.field(ROW) instanceof DataType.Fields row ? row : null;
+    static ValueType.Struct rowOf(ValueType.Struct value) {
+        boolean isEnvelope = value.fields().keySet().containsAll(FIELDS);
+        return isEnvelope && value.field(ROW) instanceof ValueType.Struct row ? row : null;
     }
 
     /// Whether a value that has no schema of its own is an envelope.
@@ -52,6 +53,7 @@ final class DebeziumEnvelope {
     static boolean isPlaceholder(Object value) {
         return switch (value) {
             case String text -> SPELLINGS.contains(text);
+            case byte[] bytes -> Arrays.equals(bytes, PLACEHOLDER_BYTES);
             case List<?> list when list.size() == 1 -> isPlaceholder(list.getFirst());
             case List<?> list -> list.size() == NUMBERS.size()
                     && list.stream().map(String::valueOf).toList().equals(NUMBERS);

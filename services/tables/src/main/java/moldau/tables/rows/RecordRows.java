@@ -1,6 +1,7 @@
 package moldau.tables.rows;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -13,16 +14,19 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import moldau.base.Utf8Text;
 import moldau.client.Received;
-import moldau.records.format.DataType;
-import moldau.records.format.Declaration;
+import moldau.records.format.EmbeddedSchema;
 import moldau.records.format.NamedBranch;
-import moldau.records.format.SchemaType;
+import moldau.records.format.ValuePlan;
+import moldau.records.format.ValueType;
+import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 import moldau.records.subject.RegistryError;
 import moldau.records.value.ByteText;
 import moldau.records.value.Decoded;
 import moldau.records.value.ReadAs;
+import moldau.records.value.ReadingPlan;
 import moldau.records.value.RecordDecoder;
+import moldau.records.value.TypedValue;
 import moldau.registry.rest.RegistryClient;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;
@@ -45,10 +49,10 @@ public final class RecordRows {
     private final RowFile out;
     /// The bytes that begin each of the [RecordColumns], by its name.
     private final Map<String, byte[]> starts = new HashMap<>();
-    /// By the decoder's plan for a schema, or else by the user's schema or choice.
+    /// By the plan for a schema, or else by the type that the user has chosen.
     private final Map<Object, ValueLayout> layouts = new IdentityHashMap<>();
-    /// The first of all equal schemas that values have carried, which identifies their layout.
-    private final Map<Object, Object> embeddedSchemas = new HashMap<>();
+    /// For the user's schema; null without one.
+    private final ReadingPlan described;
     private final SortedSet<Integer> unchangedIds = new TreeSet<>();
     private boolean hasFields;
     private long misfits;
@@ -67,6 +71,8 @@ public final class RecordRows {
         this.mode = mode;
         this.format = format;
         this.decoder = new RecordDecoder(registry).readAs(format.keyAs(), format.valueAs());
+        this.described = format.schema() == null ? null
+                : new ReadingPlan(ValuePlan.of(format.schema(), null, null), MemoryMeter.UNLIMITED);
         this.accepted = accepted;
         this.out = out;
         this.hasFields = columns.hasFields();
@@ -122,7 +128,9 @@ public final class RecordRows {
             return keyText(NamedBranch.unnamed(decoded.tree()));
         }
         String text = ByteText.text(record.key());
-        if (text != null && EmbeddedSchema.of(text) instanceof EmbeddedSchema own) return keyText(own.payload());
+        if (text != null && EmbeddedSchema.of(ByteBuffer.wrap(record.key())) instanceof EmbeddedSchema own) {
+            return keyText(PlainJson.readRecord(StandardCharsets.UTF_8.decode(own.payload()).toString()));
+        }
         boolean looksBinary = text == null || text.startsWith("0x") && HEXADECIMAL.matcher(text).matches();
         return looksBinary ? ByteText.hex(record.key()) : text;
     }
@@ -147,17 +155,13 @@ public final class RecordRows {
             flag(mode == TableMode.LATEST ? DELETES : starts.get(RecordColumns.TOMBSTONE), true);
             return;
         }
-        if (format.valueAs() == ReadAs.BYTES) {
-            layout(ReadAs.BYTES, () -> Declaration.of(DataType.Simple.BYTES), null).write(record.value(), record);
-            return;
-        }
-        switch (answered(decoder.value(record))) {
-            case Decoded.Undecodable(String why) -> throw new Misfit(why);
-            case Decoded.Text decoded when decoded.plan() != null -> layout(decoded.plan(),
-                    () -> decoder.lastSchema().declaration(decoder.lastMessage()), decoded.format())
-                    .write(decoded.tree(), record);
-            case Decoded.Text decoded when isDeclared(decoded, format.valueAs()) -> writeText(decoded.text(), record);
-            case null, default -> writeText(ByteText.utf8(record.value()), record);
+        try {
+            if (format.valueAs() == ReadAs.BYTES) writeScalar(ValueType.Simple.BYTES, record.value(), record);
+            else if (decoder.bySchema(record) instanceof TypedValue typed) write(typed, record);
+            else if (format.valueAs() == ReadAs.AUTO) writeText(ByteText.utf8(record.value()), record);
+            else writeText(((Decoded.Text) decoder.value(record)).text(), record);
+        } catch (IllegalArgumentException e) {
+            throw new Misfit(e.getMessage());
         }
     }
 
@@ -165,13 +169,11 @@ public final class RecordRows {
     private void writeText(String text, Received record) {
         if (text == null) throw new Misfit("the value names no schema, and is not UTF-8");
         boolean isAuto = format.valueAs() == ReadAs.AUTO;
-        if (isAuto && EmbeddedSchema.of(text) instanceof EmbeddedSchema own) {
-            if (embeddedSchemas.size() == LAYOUTS_MAX) embeddedSchemas.clear();
-            layout(embeddedSchemas.computeIfAbsent(own.schema(), first -> first), own::declaration,
-                    SchemaType.JSON.name()).write(own.payload(), record);
-        } else if (format.schema() != null) {
-            layout(format.schema(), () -> format.schema().declaration(null), format.schemaType().name())
-                    .write(json(text), record);
+        if (isAuto && decoder.byEmbeddedSchema(ByteBuffer.wrap(record.value())) instanceof TypedValue typed) {
+            write(typed, record);
+        } else if (described != null) {
+            byte[] json = Utf8Text.withoutMark(text).getBytes(StandardCharsets.UTF_8);
+            write(new TypedValue(described, ByteBuffer.wrap(json)), record);
         } else if (isAuto && mode == TableMode.LATEST && DebeziumEnvelope.spellsChange(text)) {
             // As a text, a deletion would stay as a row, and a placeholder would replace its value.
             throw new TableStop(TableStop.Cause.NOTHING_FITS, "the values are Debezium's changes without a schema:"
@@ -179,29 +181,27 @@ public final class RecordRows {
         } else if (hasFields) {
             throw new Misfit("the value names no schema");
         } else {
-            layout(ReadAs.TEXT, () -> Declaration.of(DataType.Simple.TEXT), null).write(text, record);
+            writeScalar(ValueType.Simple.TEXT, text, record);
         }
     }
 
-    private static Object json(String text) {
-        try {
-            return PlainJson.readRecord(Utf8Text.withoutMark(text));
-        } catch (IllegalArgumentException e) {
-            throw new Misfit(e.getMessage());
-        }
+    private void writeScalar(ValueType type, Object value, Received record) {
+        layout(type, () -> bind(type, null)).write(value, record);
     }
 
-    /// @param schemaType null without a schema
-    private ValueLayout layout(Object identity, Supplier<Declaration> declaration, String schemaType) {
+    private void write(TypedValue value, Received record) {
+        Object tree = value.treeWithBranches();
+        layout(value.plan(), () -> bind(value.type(), value.plan())).write(tree, record);
+    }
+
+    private ValueLayout layout(Object identity, Supplier<ValueLayout> binding) {
         ValueLayout layout = layouts.get(identity);
         if (layout != null) return layout;
         try {
-            layout = bind(declaration.get(), schemaType == null ? null : SchemaType.named(schemaType));
+            layout = binding.get();
             hasFields = columns.hasFields();
         } catch (TableStop stop) {
             layout = failing(stop);
-        } catch (StackOverflowError _) {
-            layout = failing(new TableStop(TableStop.Cause.SCHEMA, "a schema is nested too deeply"));
         }
         if (layouts.size() == LAYOUTS_MAX) layouts.clear();
         layouts.put(identity, layout);
@@ -214,19 +214,27 @@ public final class RecordRows {
         };
     }
 
-    private ValueLayout bind(Declaration declared, SchemaType type) {
-        if (!(declared.type() instanceof DataType.Fields value)) {
-            FieldCell cell = columns.bindValue(declared, type);
+    private ValueLayout bind(ValueType type, ReadingPlan plan) {
+        if (plan != null && plan.isTooDeep()) {
+            throw new TableStop(TableStop.Cause.SCHEMA, "a schema is nested too deeply");
+        }
+        if (!(type instanceof ValueType.Struct value)) {
+            FieldCell cell = columns.bindValue(type);
             return (decoded, _) -> cell.write(decoded, out);
         }
-        DataType.Fields row = mode == TableMode.LATEST ? DebeziumEnvelope.rowOf(value) : null;
-        List<FieldCell> cells = columns.bind(row == null ? value : row, type);
+        ValueType.Struct row = mode == TableMode.LATEST ? DebeziumEnvelope.rowOf(value) : null;
+        List<FieldCell> cells = columns.bind(row == null ? value : row);
         if (row != null) return (decoded, record) -> writeChange(object(decoded, "the value"), cells, record);
         // The user's schema may describe only the row of a change.
-        boolean mayBeChange = mode == TableMode.LATEST && !value.types().containsKey(DebeziumEnvelope.ROW);
+        boolean mayBeChange = mode == TableMode.LATEST && !value.fields().containsKey(DebeziumEnvelope.ROW);
         return (decoded, record) -> {
-            if (mayBeChange && DebeziumEnvelope.isChange(decoded)) writeChange((Map<?, ?>) decoded, cells, record);
-            else if (decoded != null) writeFields(object(decoded, "the value"), cells);
+            if (mayBeChange && DebeziumEnvelope.isChange(decoded)) {
+                var change = new HashMap<Object, Object>((Map<?, ?>) decoded);
+                change.put(DebeziumEnvelope.ROW, plan.meaningOf(change.get(DebeziumEnvelope.ROW)));
+                writeChange(change, cells, record);
+            } else if (decoded != null) {
+                writeFields(object(decoded, "the value"), cells);
+            }
         };
     }
 
@@ -275,7 +283,7 @@ public final class RecordRows {
     private void writeRecord(Received record, String key) {
         number(starts.get(RecordColumns.PARTITION), record.partition());
         number(starts.get(RecordColumns.OFFSET), record.offset());
-        if (TimeColumns.isInRange(record.timestampMs())) {
+        if (record.timestampMs() >= 0 && record.timestampMs() / 1_000 < ScalarColumn.SECONDS_MAX) {
             number(starts.get(RecordColumns.TIMESTAMP), record.timestampMs() * 1_000);
         }
         if (mode == TableMode.LATEST) number(NUMBER, out.rows());

@@ -10,9 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import moldau.records.format.DataType;
-import moldau.records.format.Declaration;
-import moldau.records.format.SchemaType;
+import moldau.records.format.ValueType;
 import moldau.tables.round.TableStop;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
@@ -70,28 +68,23 @@ public final class TableColumns {
     /// Gives each field of a record a column. Nothing changes if it throws.
     ///
     /// @throws TableStop if a column cannot take its field
-    List<FieldCell> bind(DataType.Fields record, SchemaType format) {
-        return new Growth(format).commit(growth -> growth.fields(record, growth.top, ""));
+    List<FieldCell> bind(ValueType.Struct record) {
+        return new Growth().commit(growth -> growth.fields(record, growth.top, ""));
     }
 
     /// As [#bind], for a value without fields.
-    FieldCell bindValue(Declaration value, SchemaType format) {
-        return new Growth(format).commit(growth ->
+    FieldCell bindValue(ValueType value) {
+        return new Growth().commit(growth ->
                 growth.field(RecordColumns.VALUE, RecordColumns.VALUE, value, growth.top, RecordColumns.VALUE));
     }
 
     /// The columns as one schema needs them.
     private final class Growth {
-        private final SchemaType format;
         private final List<NestedField> top = new ArrayList<>(columns.fields());
         private final SortedSet<Integer> json = new TreeSet<>(jsonIds);
-        /// The records, lists and maps around the current field.
-        private final List<DataType> around = new ArrayList<>();
+        /// How many records, lists and maps are around the current field.
+        private int depth;
         private int id = lastId;
-
-        Growth(SchemaType format) {
-            this.format = format;
-        }
 
         <T> T commit(Function<Growth, T> binding) {
             T cells = binding.apply(this);
@@ -110,23 +103,23 @@ public final class TableColumns {
 
         /// @param struct is changed to hold the fields
         /// @param prefix of their paths
-        List<FieldCell> fields(DataType.Fields record, List<NestedField> struct, String prefix) {
+        List<FieldCell> fields(ValueType.Struct record, List<NestedField> struct, String prefix) {
             var cells = new ArrayList<FieldCell>();
             var fieldsByColumn = new HashMap<String, String>();
-            around.add(record);
-            for (String field : record.types().keySet()) {
+            depth++;
+            for (String field : record.fields().keySet()) {
                 String name = RecordColumns.nameOf(field, struct == top);
                 if (fieldsByColumn.put(name, field) instanceof String other) {
                     throw new TableStop(TableStop.Cause.SCHEMA, "the fields " + prefix + other + " and " + prefix
                             + field + " would both become the column " + name);
                 }
-                cells.add(field(field, name, record.declaration(field), struct, prefix + field));
+                cells.add(field(field, name, record.field(field), struct, prefix + field));
             }
-            around.removeLast();
+            depth--;
             return cells;
         }
 
-        FieldCell field(String field, String name, Declaration declared, List<NestedField> struct, String path) {
+        FieldCell field(String field, String name, ValueType declared, List<NestedField> struct, String path) {
             int index = 0;
             while (index < struct.size() && !struct.get(index).name().equals(name)) index++;
             NestedField have = index < struct.size() ? struct.get(index) : null;
@@ -138,16 +131,16 @@ public final class TableColumns {
         }
 
         /// @param have null for a new column
-        private Bound bind(int ownId, Type have, Declaration declared, String path) {
+        private Bound bind(int ownId, Type have, ValueType declared, String path) {
             if (json.contains(ownId)) return new Bound(have, Cell.JSON);
-            boolean mayNest = around.size() < DEPTH_MAX && around.stream().noneMatch(each -> each == declared.type());
-            return switch (declared.type()) {
+            boolean mayNest = depth < DEPTH_MAX;
+            return switch (declared) {
                 // Parquet has no struct without fields.
-                case DataType.Fields record when mayNest && (have != null || !record.types().isEmpty()) ->
+                case ValueType.Struct record when mayNest && (have != null || !record.fields().isEmpty()) ->
                         struct(record, have, path);
-                case DataType.ListOf list when mayNest -> list(list, have, path);
-                case DataType.MapOf map when mayNest -> map(map, have, path);
-                default -> scalar(ownId, have, ScalarColumn.of(declared, format, path), path);
+                case ValueType.ListOf list when mayNest -> list(list, have, path);
+                case ValueType.MapOf map when mayNest -> map(map, have, path);
+                default -> scalar(ownId, have, ScalarColumn.of(declared, path), path);
             };
         }
 
@@ -167,7 +160,7 @@ public final class TableColumns {
                     && TypeUtil.isPromotionAllowed(from, to.asPrimitiveType());
         }
 
-        private Bound struct(DataType.Fields record, Type have, String path) {
+        private Bound struct(ValueType.Struct record, Type have, String path) {
             if (have != null && !have.isStructType()) throw conflict(path, have, "struct");
             var struct = new ArrayList<>(have == null ? List.<NestedField>of() : have.asStructType().fields());
             List<FieldCell> cells = fields(record, struct, path + ".");
@@ -179,11 +172,11 @@ public final class TableColumns {
             });
         }
 
-        private Bound list(DataType.ListOf list, Type have, String path) {
+        private Bound list(ValueType.ListOf list, Type have, String path) {
             if (have != null && !have.isListType()) throw conflict(path, have, "list");
             int elementId = have == null ? newId() : have.asListType().elementId();
-            Bound element = inside(list, elementId, have == null ? null : have.asListType().elementType(),
-                    list.item(), path);
+            Bound element = inside(elementId, have == null ? null : have.asListType().elementType(),
+                    list.element(), path);
             return new Bound(Types.ListType.ofOptional(elementId, element.type), (value, out) -> {
                 if (!(value instanceof List<?> elements)) throw Misfit.of(path, "a list", value);
                 int begun = out.begin();
@@ -195,11 +188,11 @@ public final class TableColumns {
             });
         }
 
-        private Bound map(DataType.MapOf map, Type have, String path) {
+        private Bound map(ValueType.MapOf map, Type have, String path) {
             if (have != null && !have.isMapType()) throw conflict(path, have, "map");
             int keyId = have == null ? newId() : have.asMapType().keyId();
             int valueId = have == null ? newId() : have.asMapType().valueId();
-            Bound item = inside(map, valueId, have == null ? null : have.asMapType().valueType(), map.item(), path);
+            Bound item = inside(valueId, have == null ? null : have.asMapType().valueType(), map.element(), path);
             String entryStart = ",{\"" + RowFile.ENTRY_KEY + "\":";
             byte[] valueStart = RowFile.field(RowFile.ENTRY_VALUE);
             Type type = Types.MapType.ofOptional(keyId, valueId, Types.StringType.get(), item.type);
@@ -217,10 +210,10 @@ public final class TableColumns {
             });
         }
 
-        private Bound inside(DataType container, int itemId, Type have, Declaration item, String path) {
-            around.add(container);
+        private Bound inside(int itemId, Type have, ValueType item, String path) {
+            depth++;
             Bound bound = bind(itemId, have, item, path + "[]");
-            around.removeLast();
+            depth--;
             return bound;
         }
 

@@ -98,7 +98,8 @@ public final class Consume {
         Span span = isEarliest ? Span.BEGINNING : span(given);
         long max = given.number("--max", Long.MAX_VALUE);
         if (max <= 0) return Exit.OK;
-        var printer = new RecordPrinter(terminal, given, new Decoding(terminal, given, cluster));
+        var decoding = new Decoding(terminal, given, cluster);
+        var printer = new RecordPrinter(terminal, given, decoding);
         if (given.has("--share")) {
             ConsumeQueue.run(terminal, given, cluster, wanted.words(), span.equals(Span.BEGINNING), printer::print);
             return Exit.OK;
@@ -113,6 +114,8 @@ public final class Consume {
             if (given.has("--group")) asMember(reading, given, cluster, wanted, span, settings);
             else alone(reading, given, cluster, wanted.names(cluster, given.grammar()), span, settings);
             printer.finish();
+            if (!stopping.isAsked()) decoding.checkCondition(max);
+            decoding.explain();
         }
         return Exit.OK;
     }

@@ -2,6 +2,8 @@ package moldau.cli.topic;
 
 import java.io.PrintStream;
 import moldau.base.Printable;
+import moldau.base.failure.Exit;
+import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -24,6 +26,8 @@ import moldau.registry.rest.RegistryClient;
 /// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. The filter always sees decoded records, but
 /// they are printed in decoded form only on request.
 final class Decoding implements LazyRecord.Parts {
+    static final String SKIP = "--skip-undecodable";
+    static final String SKIP_HELP = "let --where pass over the records that it cannot read";
     /// Limits the warnings about undecodable records, because a topic in another format would cause one per record.
     private static final int WARNINGS_MAX = 10;
 
@@ -38,6 +42,7 @@ final class Decoding implements LazyRecord.Parts {
     private final PrintStream err;
     private final boolean decodes;
     private final boolean isSearch;
+    private final boolean skips;
     /// Null if no option needs decoding.
     private final RecordDecoder decoder;
     /// Null unless fields are read, by a condition or for a table.
@@ -47,7 +52,7 @@ final class Decoding implements LazyRecord.Parts {
     private int warnings;
     private long unreadTold;
     private boolean hasExplained;
-    private boolean hasExplainedSchema;
+    private long matches;
 
     Decoding(Terminal terminal, Arguments given, ClusterClients cluster) {
         this(terminal, given, cluster,
@@ -61,6 +66,8 @@ final class Decoding implements LazyRecord.Parts {
         decodes = use == Use.DECODE || isTable;
         choices = ReadAsOptions.of(given);
         isSearch = given.has("--where");
+        given.require(SKIP, "--where");
+        skips = given.has(SKIP);
         boolean isAsked = decodes || isSearch || !choices.equals(ReadAsOptions.NONE);
         RegistryClient registry = isAsked ? RegistryOption.open(terminal, given, cluster).forDecoding() : null;
         decoder = isAsked ? new RecordDecoder(registry) : null;
@@ -77,7 +84,8 @@ final class Decoding implements LazyRecord.Parts {
                 .flag("--decode", "print Avro, Protobuf and JSON Schema records (using the registry), CBOR and"
                         + " MessagePack as JSON")
                 .value("--where", "condition",
-                        "print only records that match, such as 'total > 100 and key = \"a\"'")));
+                        "print only records that match, such as 'total > 100 and key = \"a\"'")
+                .flag(SKIP, SKIP_HELP)));
     }
 
     static void check(Arguments given) {
@@ -95,9 +103,14 @@ final class Decoding implements LazyRecord.Parts {
         ReadAs valueAs = choices.value(record.topic());
         decoder.readAs(keyAs, valueAs);
         var lazy = new LazyRecord(record, this, MemoryMeter.UNLIMITED);
-        if (!wanted.matches(lazy)) return null;
+        if (!wanted.matches(lazy)) {
+            if (skips || wanted.unread().lastCorruption() == null) return null;
+            throw Failure.of(Exit.FAILED, "M-2052 UNREADABLE_RECORD", "--where cannot tell whether a record matches: "
+                    + wanted.unread().lastCorruption()).hint("to leave out such records", SKIP);
+        }
+        matches++;
         Decoded key = decodes || keyAs != null ? lazy.key() : null;
-        Decoded value = decodes || valueAs != null ? lazy.value() : null;
+        Decoded value = decodes || valueAs != null ? told(lazy.value(), record, "value") : null;
         RecordFields fields = use == Use.TABLE ? lazy.whole() : null;
         return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value), fields);
     }
@@ -109,18 +122,20 @@ final class Decoding implements LazyRecord.Parts {
 
     @Override
     public Decoded key(Received record) {
-        return checked(decoder.key(record), record, "key");
+        return told(answered(decoder.key(record)), record, "key");
     }
 
     @Override
     public Decoded value(Received record, FieldSelection fields) {
-        if (latest == null) return checked(decoder.value(record), record, "value");
-        Decoded value = decoder.valueBy(latest, record, fields);
-        if (!hasExplainedSchema && latest.remark() != null) {
-            hasExplainedSchema = true;
-            err.println("% " + latest.remark());
-        }
-        return checked(value, record, "value");
+        return answered(latest == null ? decoder.value(record) : decoder.valueBy(latest, record, fields));
+    }
+
+    /// Called when the reading has come to its end. A condition that no record could be compared by has a mistake.
+    ///
+    /// @param max the number of matches at which the reading would have ended earlier
+    void checkCondition(long max) {
+        if (wanted == null || matches >= max || wanted.remarks().isEmpty()) return;
+        throw Failure.of(Exit.FAILED, "M-2053 CONDITION_DOES_NOT_FIT", "--where: " + wanted.remarks());
     }
 
     /// Says how many records the condition could not read, unless it has said that number before.
@@ -144,8 +159,12 @@ final class Decoding implements LazyRecord.Parts {
         return decoded instanceof Decoded.Text it && it.isStructure();
     }
 
-    private Decoded checked(Decoded decoded, Received record, String part) {
+    private static Decoded answered(Decoded decoded) {
         if (decoded instanceof Decoded.Unanswered it) throw it.why();
+        return decoded;
+    }
+
+    private Decoded told(Decoded decoded, Received record, String part) {
         if (decoded instanceof Decoded.Undecodable it && warnings < WARNINGS_MAX) {
             err.println("% the " + part + " at offset " + record.offset() + " of " + record.topic() + "-"
                     + record.partition() + " cannot be decoded and is " + (use == Use.SEARCH ? "searched" : "printed")

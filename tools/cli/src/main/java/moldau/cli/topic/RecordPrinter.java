@@ -110,7 +110,7 @@ final class RecordPrinter implements RecordSink {
     /// Called after the last record.
     void finish() {
         if (csv != null) csv.finish();
-        pause();
+        out.flush();
         if (csv != null) csv.tellCells(true);
         decoding.tellUnread();
     }

@@ -46,6 +46,7 @@ public final class ReplayCommand {
         Arguments given = Session.read(terminal, RegistryOption.addTo(ReadAsOptions.addTo(Session.grammar(
                 "moldau replay TOPIC [--where condition] [-p partition] [-o offset] [--to topic] [--dry-run | --yes]")
                 .value("--where", "condition", "send only records that match, such as 'total > 100 and key = \"a\"'")
+                .flag(Decoding.SKIP, Decoding.SKIP_HELP)
                 .value("-g,--group", "group", "send only the dead letters of this group")
                 .value("-p,--partition", "number", "read only this partition")
                 .value("-o,--offset", "offset", "one record, such as 42, or a range: 100:200, 42:end, -10 or @-2h")
@@ -89,7 +90,8 @@ public final class ReplayCommand {
             var replay = new Replay(cluster.admin(), new Replay.Readers(
                     RangeReader.of(source), RangeReader.of(lookups), RangeReader.of(committed)), request, _ -> {});
             ReplayPlan plan = replay.plan(() -> {});
-            decoding.explain();
+            decoding.checkCondition(Long.MAX_VALUE);
+            decoding.tellUnread();
             print(terminal.out(), plan);
             if (given.has("--dry-run")) {
                 terminal.out().println("would send " + ReplayPlan.records(plan.count()));
