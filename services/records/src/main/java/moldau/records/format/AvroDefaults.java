@@ -41,6 +41,6 @@ final class AvroDefaults {
     private static Object ofJson(Schema schema, String json) {
         Schema record = Schema.createRecord("Default", null, null, false, List.of(new Schema.Field("value", schema)));
         var bytes = ByteBuffer.wrap(AvroWriting.writeDefault(schema, PlainJson.read(json)));
-        return ((Map<?, ?>) AvroReading.tree(record, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED)).get("value");
+        return ((Map<?, ?>) AvroReading.tree(record, bytes, JsonSpelling.STORED, MemoryMeter.UNLIMITED)).get("value");
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import moldau.records.json.PlainJson;
 
 /// How a schema stores a value, at every level, in terms that all formats share. It describes what
-/// [ParsedSchema#decode] gives in the plain spelling. Whoever reads values takes their [ValueType] instead.
+/// [ParsedSchema#decode] gives in the stored spelling. Whoever reads values takes their [ValueType] instead.
 public sealed interface DataType {
     enum Simple implements DataType {
         /// The schema leaves the type open, or there is no schema.
@@ -98,35 +98,6 @@ public sealed interface DataType {
         @Override
         public DataType field(String name) {
             return item.type();
-        }
-    }
-
-    /// A value that is read by a later version of its schema. It keeps the fields that this version lacks.
-    record Evolved(DataType latest, DataType written) implements DataType {
-        public static DataType of(DataType latest, DataType written) {
-            if (latest == Simple.ANY) return written;
-            return written == Simple.ANY || latest.equals(written) ? latest : new Evolved(latest, written);
-        }
-
-        @Override
-        public DataType field(String name) {
-            return of(latest.field(name), written.field(name));
-        }
-
-        @Override
-        public DataType element() {
-            return of(latest.element(), written.element());
-        }
-
-        @Override
-        public List<DataType> branches() {
-            return oneOf(List.of(latest, written)).branches();
-        }
-
-        @Override
-        public Logical logical() {
-            // A time is converted to the latest unit, but a decimal keeps the scale that it was written with.
-            return written.logical() instanceof Logical own && own.isDecimal() ? own : latest.logical();
         }
     }
 
@@ -244,11 +215,6 @@ public sealed interface DataType {
 
     /// The type that the decoded values have, whatever they mean.
     default DataType spelled() {
-        return this;
-    }
-
-    /// The type in the latest version of the schema that declares it.
-    default DataType latest() {
         return this;
     }
 

@@ -64,9 +64,9 @@ public enum LogicalType {
     public enum Kind { DATE, TIMESTAMP, TIME_OF_DAY, DURATION, DECIMAL }
 
     /// Debezium's count for PostgreSQL's timestamp `infinity`, in each unit. `-infinity` is below its negative.
-    public static final long INFINITE_COUNT = 9_223_372_036_825_200_000L;
+    private static final long INFINITE_COUNT = 9_223_372_036_825_200_000L;
     /// The date `infinity` overflows in Debezium, in one way in a change and in others in a snapshot.
-    public static final List<Long> INFINITE_DAYS = List.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
+    private static final List<Long> INFINITE_DAYS = List.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
     /// Only the date `-infinity` overflows to fewer days.
     private static final long DAYS_MIN = -100_000_000;

@@ -94,9 +94,10 @@ public interface ParsedSchema {
     /// Decodes the same bytes into the format's own JSON, for the protocols that fix a spelling: Connect's, Confluent's
     /// REST API, and the keys of tables.
     default Object decode(ByteBuffer payload) {
-        return decode(payload, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
+        return decode(payload, JsonSpelling.STORED, MemoryMeter.UNLIMITED);
     }
 
+    /// @param spelling not the plain one, which only a [MeaningSink] gives
     /// @param meter is charged for the memory of the decoded value and of its JSON text
     Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter);
 

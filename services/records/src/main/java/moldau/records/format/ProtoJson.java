@@ -45,7 +45,7 @@ final class ProtoJson {
         // Print default values too, or a search for `value.count = 0` would find nothing.
         JsonFormat.Printer printer = JsonFormat.printer().usingTypeRegistry(types).alwaysPrintFieldsWithNoPresence()
                 .omittingInsignificantWhitespace();
-        JsonFormat.Printer spelled = spelling == JsonSpelling.PLAIN ? printer.preservingProtoFieldNames() : printer;
+        JsonFormat.Printer spelled = spelling == JsonSpelling.STANDARD ? printer : printer.preservingProtoFieldNames();
         return message -> print(message, spelled, spelling, text);
     }
 

@@ -50,7 +50,7 @@ final class ProtoParts {
         var others = (Map<?, ?>) library.json(rest.buildPartial());
         var fields = new LinkedHashMap<String, Object>();
         for (FieldDescriptor each : message.getDescriptorForType().getFields()) {
-            String name = spelling == JsonSpelling.PLAIN ? each.getName() : each.getJsonName();
+            String name = spelling == JsonSpelling.STANDARD ? each.getJsonName() : each.getName();
             if (parts.containsKey(each)) fields.put(name, parts.get(each));
             else if (others.containsKey(name)) fields.put(name, others.get(name));
         }

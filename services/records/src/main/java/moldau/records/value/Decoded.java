@@ -19,6 +19,7 @@ public sealed interface Decoded {
         private String text;
         private String searched;
         private Object fields;
+        private Object tree;
 
         public Text(String text, String format, int id, boolean isStructure) {
             this.text = text;
@@ -43,6 +44,8 @@ public sealed interface Decoded {
             } else if (wanted != null) {
                 fields = RecordFields.comparable(typed.tree(wanted));
                 isStructure = fields instanceof Map || fields instanceof List;
+            } else if (spelling == JsonSpelling.STORED) {
+                isStructure = tree() instanceof Map || tree instanceof List;
             } else {
                 boolean isStandard = spelling == JsonSpelling.STANDARD;
                 if (isStandard) text = PlainJson.write(typed.plan().stored(typed.payload(), spelling));
@@ -77,9 +80,10 @@ public sealed interface Decoded {
             return isStructure;
         }
 
-        /// The value as [moldau.records.format.ParsedSchema#decode] gives it; null without a schema.
+        /// The value in [JsonSpelling#STORED]; null without a schema.
         public Object tree() {
-            return typed == null ? null : plan().stored(typed.payload(), JsonSpelling.PLAIN);
+            if (tree == null && typed != null) tree = plan().stored(typed.payload(), JsonSpelling.STORED);
+            return tree;
         }
 
         /// Null without a schema.
@@ -96,10 +100,6 @@ public sealed interface Decoded {
         Object fields() {
             if (fields == null) fields = RecordFields.comparable(typed.tree(FieldSelection.ALL));
             return fields;
-        }
-
-        public Text forFields() {
-            return this;
         }
     }
 

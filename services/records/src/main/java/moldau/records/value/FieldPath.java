@@ -202,7 +202,7 @@ public final class FieldPath {
                     .orElse(null);
         }
         if (inner != null && part == Part.VALUE && fields.doubtAbout(outermost) instanceof String doubt) {
-            throw Failure.of(Exit.FAILED, "M-2054 LATEST_SCHEMA_UNKNOWN", doubt);
+            throw Failure.of(Exit.FAILED, "M-2054 COLUMN_IN_DOUBT", doubt);
         }
         if (inner != null || part != Part.KEY && part != Part.VALUE) {
             Object found = in(fields);

@@ -4,6 +4,7 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import moldau.records.format.TimeValue;
 import moldau.records.format.ValueSink;
+import moldau.records.format.ValueType;
 import moldau.records.json.PlainJson;
 import tools.jackson.core.JsonGenerator;
 
@@ -50,7 +51,8 @@ final class JsonText implements ValueSink {
 
     @Override
     public void decimal(BigDecimal value) {
-        json.writeNumber(value);
+        boolean hasFewPlaces = value.scale() >= 0 && value.scale() <= ValueType.Decimal.USUAL_DIGITS_MAX;
+        json.writeNumber(hasFewPlaces ? value.toPlainString() : value.toString());
     }
 
     @Override

@@ -122,8 +122,4 @@ public final class LatestSchemas {
             return null;
         }
     }
-
-    public String remark() {
-        return null;
-    }
 }

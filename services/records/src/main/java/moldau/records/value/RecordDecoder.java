@@ -180,11 +180,6 @@ public final class RecordDecoder {
         return lastSchema;
     }
 
-    /// Returns the reader schema to which the last value was converted, or null if it was not converted.
-    public ParsedSchema lastReaderSchema() {
-        return null;
-    }
-
     /// The Protobuf message of the value that was decoded last; null for another format.
     public String lastMessage() {
         return lastMessage;

@@ -105,7 +105,7 @@ public final class RecordFields {
     }
 
     /// Whether the value was decoded with a schema of the registry.
-    public boolean hasSchema() {
+    private boolean hasSchema() {
         return decodedValue != null && decodedValue.plan() != null;
     }
 

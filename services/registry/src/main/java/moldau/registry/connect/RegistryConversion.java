@@ -7,11 +7,13 @@ import moldau.base.Printable;
 import moldau.client.Received;
 import moldau.records.format.DataType;
 import moldau.records.format.Declaration;
+import moldau.records.format.JsonSpelling;
 import moldau.records.format.NamedBranch;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.SchemaType;
 import moldau.records.format.TypeNames;
+import moldau.records.json.MemoryMeter;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SubjectVersion;
 import moldau.records.value.Decoded;
@@ -60,7 +62,8 @@ public final class RegistryConversion implements Converter {
         }
         part = settings.part;
         registry = new RegistryClient(settings.registry());
-        decoder = new RecordDecoder(registry).readAs(ReadAs.SCHEMA, ReadAs.SCHEMA);
+        decoder = new RecordDecoder(registry, JsonSpelling.STORED, MemoryMeter.UNLIMITED)
+                .readAs(ReadAs.SCHEMA, ReadAs.SCHEMA);
         versions = new SourceVersions(registry, settings);
     }
 

@@ -88,7 +88,7 @@ final class SinkTypes {
             case DataType.Logical logical -> logical(logical, place);
             case DataType.ListOf list -> list(list, place);
             case DataType.MapOf map -> map(element(map.item()), place);
-            case DataType.OneOf _, DataType.Evolved _ -> json(place);
+            case DataType.OneOf _ -> json(place);
             case DataType.Fields record -> mayExpand(record) ? struct(record, place) : json(place);
         };
     }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import moldau.base.Utf8Text;
 import moldau.client.Received;
 import moldau.records.format.EmbeddedSchema;
+import moldau.records.format.JsonSpelling;
 import moldau.records.format.NamedBranch;
 import moldau.records.format.ValuePlan;
 import moldau.records.format.ValueType;
@@ -70,7 +71,8 @@ public final class RecordRows {
         this.columns = columns;
         this.mode = mode;
         this.format = format;
-        this.decoder = new RecordDecoder(registry).readAs(format.keyAs(), format.valueAs());
+        this.decoder = new RecordDecoder(registry, JsonSpelling.STORED, MemoryMeter.UNLIMITED)
+                .readAs(format.keyAs(), format.valueAs());
         this.described = format.schema() == null ? null
                 : new ReadingPlan(ValuePlan.of(format.schema(), null, null), MemoryMeter.UNLIMITED);
         this.accepted = accepted;
