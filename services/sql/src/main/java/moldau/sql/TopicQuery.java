@@ -37,6 +37,10 @@ public final class TopicQuery implements AutoCloseable {
     /// @return the result, which can be read until this query is closed
     /// @throws Failure if the query fails, or its result would be wrong
     public QueryResult run(boolean isForParquet) {
+        return DeepThreads.<QueryResult>run(List.of(() -> result(isForParquet))).getFirst();
+    }
+
+    private QueryResult result(boolean isForParquet) {
         try {
             query = SyntaxTree.parse(database, sql);
             openTables();

@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.base.Spelling;
@@ -80,31 +79,19 @@ final class TopicTable implements AutoCloseable {
     private void survey(List<Slice> some) {
         List<Slice> pieces = Slice.inPieces(some, database.threads());
         int each = Math.max(1, Math.ceilDiv(pieces.size(), database.threads()));
-        var parts = new ArrayList<CompletableFuture<TypeSurvey>>();
-        try (var threads = Executors.newCachedThreadPool()) {
-            for (int from = 0; from < pieces.size(); from += each) {
-                List<Slice> run = pieces.subList(from, Math.min(pieces.size(), from + each));
-                parts.add(CompletableFuture.supplyAsync(() -> surveyed(run), threads));
-            }
-            parts.forEach(part -> survey.add(part.join()));
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof Error error) throw error;
-            throw (RuntimeException) e.getCause();
-        }
+        List<Supplier<TypeSurvey>> parts = pieces.stream().gather(Gatherers.windowFixed(each))
+                .<Supplier<TypeSurvey>>map(run -> () -> surveyed(run, names.columns())).toList();
+        DeepThreads.run(parts).forEach(survey::add);
     }
 
-    private TypeSurvey surveyed(List<Slice> run) {
-        var part = new TypeSurvey(source.values(topic), names.columns());
-        read(run, part);
-        return part;
-    }
-
-    private void read(List<Slice> run, TypeSurvey into) {
-        try (var reader = new SliceReader(source, into, new ScanBounds.Range(), new ArrayDeque<>(run))) {
+    private TypeSurvey surveyed(List<Slice> run, FieldSelection wanted) {
+        var part = new TypeSurvey(source.values(topic), wanted);
+        try (var reader = new SliceReader(source, part, new ScanBounds.Range(), new ArrayDeque<>(run))) {
             while (!reader.next().isEmpty()) {
                 // The survey keeps what it learns, and its rows are empty.
             }
         }
+        return part;
     }
 
     private void addColumns() {
@@ -176,9 +163,8 @@ final class TopicTable implements AutoCloseable {
 
     /// Suggests fields for a misspelt one. DuckDB cannot, because the view has only the fields that the query names.
     void explainMissing(Failure failure) {
-        var all = new TypeSurvey(source.values(topic), FieldSelection.ALL);
-        read(slices.stream().limit(1).map(each -> each.last(NEWEST_OFFSETS)).toList(), all);
-        List<String> known = List.copyOf(all.type().fields().keySet());
+        List<Slice> newest = slices.stream().limit(1).map(each -> each.last(NEWEST_OFFSETS)).toList();
+        List<String> known = List.copyOf(surveyed(newest, FieldSelection.ALL).type().fields().keySet());
         for (String each : names.columns().names()) {
             String nearest = known.stream().noneMatch(each::equalsIgnoreCase) ? Spelling.to(each, known) : "";
             if (!nearest.isEmpty()) failure.hint("did you mean", quoted(nearest));

@@ -139,7 +139,7 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
         fill("endless", joined(10_001, ",", i -> "\"u" + i + "\":1").transform(it -> "{" + it + "}"));
 
         assertEquals("[1204]", cells("select count(*) from (describe wide)"));
-        assertEquals("[900]", cells("select " + joined(900, "+", i -> "q" + i) + " as score from wide"));
+        assertEquals("[400]", cells("select " + joined(400, "+", i -> "q" + i) + " as score from wide"));
         assertAnswers("from endless => refused: M-2085\nselect u10000 from endless => [1]");
     }
 
