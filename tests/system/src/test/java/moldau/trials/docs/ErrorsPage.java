@@ -128,7 +128,7 @@ final class ErrorsPage {
     }
 
     private static Set<String> ownCodes() throws IOException {
-        var codes = new TreeSet<String>();
+        var codes = new TreeSet<>(Set.of("M-2000 USAGE"));
         try (Stream<Path> files =
                 Stream.concat(Files.walk(Page.ROOT.resolve("tools")), Files.walk(Page.ROOT.resolve("services")))) {
             for (Path file : files.filter(each -> each.toString().matches(".*/src/main/java/.*\\.java")).toList()) {

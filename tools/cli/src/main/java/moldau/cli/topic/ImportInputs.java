@@ -24,6 +24,7 @@ import moldau.records.input.JsonRecords;
 /// Decides whether the inputs of `moldau produce` are an import, which is checked as a whole, and reads each as CSV,
 /// as JSON or as lines. The name null stands for standard input.
 final class ImportInputs {
+    private static final Pattern DOCUMENT_NAME = Pattern.compile("(?is).*\\.(geo)?json(\\.gz)?");
     private static final Pattern JSON_NAME = Pattern.compile("(?is).*\\.(geo|nd)?jsonl?(\\.gz)?");
 
     private final Arguments given;
@@ -98,7 +99,9 @@ final class ImportInputs {
         boolean needsObjects = given.has("--json") || !schemaFields().isEmpty();
         // Do not look ahead in standard input, because an empty line is a tombstone that must be sent without delay.
         if (name == null && given.has("--tombstone")) return false;
-        if (needsObjects) return files.start(name) != JsonStart.OTHER;
+        // A schema without fields may be that of an array, which is then one value.
+        boolean isDocument = name != null && DOCUMENT_NAME.matcher(name).matches() && !mustBeJson();
+        if (needsObjects || isDocument) return files.start(name) != JsonStart.OTHER;
         return name != null && JSON_NAME.matcher(name).matches() && files.start(name) == JsonStart.INDENTED;
     }
 
