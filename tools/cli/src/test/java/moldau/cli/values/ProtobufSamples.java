@@ -16,10 +16,12 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.JsonFormat;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import moldau.records.json.JsonFields;
 
 /// A random Protobuf schema. Google's library writes its values, and says what bytes and JSON mean.
@@ -112,12 +114,29 @@ final class ProtobufSamples implements Sample.Source {
             String plain = printer.preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence().print(message);
             String standard = printer.print(message);
             // The library's parser drops the sign of a zero, also from the library's own JSON.
-            return new Sample(payload, JsonFields.read(plain).all(), standard,
+            return new Sample(payload, withNumbers(JsonFields.read(plain).all(), type), standard,
                     stored -> stored[0] == 0 && message.equals(parsed(stored)),
                     json -> parsed(standard).equals(parsed(json)));
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// The library has quotes around the numbers of 64 bits.
+    private static Map<String, Object> withNumbers(Map<String, Object> message, Descriptor of) {
+        message.replaceAll((name, each) -> withNumbers(each, of.findFieldByName(name)));
+        return message;
+    }
+
+    private static Object withNumbers(Object json, FieldDescriptor field) {
+        if (json instanceof List<?> list) return list.stream().map(each -> withNumbers(each, field)).toList();
+        if (!(json instanceof Map)) {
+            return field.getJavaType() == FieldDescriptor.JavaType.LONG ? new BigDecimal((String) json) : json;
+        }
+        Map<String, Object> object = JsonFields.of(json).all();
+        if (!field.isMapField()) return withNumbers(object, field.getMessageType());
+        object.replaceAll((_, each) -> withNumbers(each, field.getMessageType().getFields().getLast()));
+        return object;
     }
 
     private Message parsed(byte[] payload) {
