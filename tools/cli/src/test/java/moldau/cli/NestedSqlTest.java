@@ -117,7 +117,7 @@ class NestedSqlTest extends CommandsOnNode {
                 "n":{"t":"2026-03-01T12:00:00.123456789Z","d":"2026-03-01"}}
                 """.formatted(i, "[".repeat(40) + "]".repeat(40))).collect(Collectors.joining()));
 
-        assertEquals("[7,1,2,'MAP(VARCHAR, BIGINT)','2026-03-02']",
+        assertEquals("[7,5,2,'MAP(VARCHAR, BIGINT)','2026-03-02']",
                 cells("select \"by\".u7, o.a, o.a_, typeof(\"by\"), n.d + 1 from odd where _offset = 7"));
         assertEquals("['2026-03-01 12:00:00.123456789+00']", cells("select n.t from odd limit 1"));
         ok("", "sql", "from odd", "--file", directory.resolve("odd.parquet").toString());
@@ -179,7 +179,7 @@ class NestedSqlTest extends CommandsOnNode {
                 message Tree { int64 n = 1; Tree up = 2; map<uint32, google.protobuf.Any> bodies = 3;
                   repeated google.protobuf.Timestamp times = 4; }""");
         String odd = """
-                {"n":"1","bodies":{"4294967295":{"@type":"type.googleapis.com/shop.Paid","@bytes":"CAc="}},\
+                {"n":1,"bodies":{"4294967295":{"@type":"type.googleapis.com/shop.Paid","@bytes":"CAc="}},\
                 "times":["2026-03-01T00:00:00Z",{"@bytes":"CP///////38="}]}
                 """;
         fill("tree", odd + "{\"up\":{\"up\":{\"up\":{\"n\":9007199254740993}}}}\n", "--encode");

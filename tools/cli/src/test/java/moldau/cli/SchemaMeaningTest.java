@@ -39,6 +39,7 @@ class SchemaMeaningTest extends CommandsOnNode {
                 "days":[-2147472691],\
                 "ts":86400000,"ns":0,"t":3600000000,"tt":"10:00:00Z","tz":"2026-03-01T10:00:00Z","k":"DA==",\
                 "n":{"scale":1,"value":"Dw=="}}}""", "--encode");
+        ok("", "schema", "config", "cdc-value", "--compatibility", "none");
         register("cdc-value", "cdc.avsc", ROW.formatted("MicroTimestamp"));
         ok("""
                 {"id":2,"made":"2026-03-01T13:00:00Z","a":{"s":"2026-03-01T10:00:00.000000005Z","due":20500,\

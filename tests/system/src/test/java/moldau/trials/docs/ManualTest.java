@@ -74,8 +74,6 @@ class ManualTest {
 
         assertEquals(List.of(), Page.below("README.md", "CONTRIBUTING.md", "SECURITY.md", "docs").stream()
                 .filter(page -> !page.name().equals("docs/reference/extensions.md"))
-                .map(page -> page.name().equals("docs/reference/sql.md")
-                        ? page.without("Queries for a certain release") : page)
                 .flatMap(page -> page.text().lines().filter(early.asPredicate()).map(line -> page.name() + ": " + line))
                 .toList());
     }

@@ -1,7 +1,6 @@
 package moldau.trials.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
@@ -37,18 +36,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Each generated query gives PostgreSQL's answer, a refusal, or a notice that names the cause. A fifth of the queries
-/// are mistyped, and a fifth of the tables have a spoiled record. `-Dsql.queries=N` sets how many are asked, and
-/// `-Dseed` draws others.
+/// Each generated query gives PostgreSQL's answer or a refusal. A fifth of the queries are mistyped, and a fifth of the
+/// tables have a spoiled record. `-Dsql.queries=N` sets how many are asked, and `-Dseed` draws others.
 @Tag("long")
 @Tag("connect")
 class PostgresJudgesQueriesTest {
     private static final int QUERIES = Integer.getInteger("sql.queries", 60);
     private static final int TABLES = 10;
     private static final String END = "end of answer";
-    private static final Pattern CAUSE = Pattern.compile("\"after[.\"]|cannot be decoded");
+    private static final Pattern REFUSED = Pattern.compile("error M-208[123]");
 
-    private enum Outcome { ANSWER, REFUSAL, NOTICE, WRONG }
+    private enum Outcome { ANSWER, REFUSAL, WRONG }
 
     private record Said(int exit, String out, String err) {}
 
@@ -97,12 +95,10 @@ class PostgresJudgesQueriesTest {
             assertTrue(question.isMistyped() || !isRefused, "PostgreSQL refuses " + question.forPostgres(table.name));
             String query = question.forTopic(table.name);
             Said said = moldau("", "sql", query, "-o", "csv");
-            Outcome outcome = said.exit != 0 ? said.err.contains("M-2081") ? Outcome.REFUSAL : Outcome.WRONG
-                    : answer != null && isSame(answer, said.out) ? Outcome.ANSWER
-                    : CAUSE.matcher(said.err).find() ? Outcome.NOTICE : Outcome.WRONG;
+            Outcome outcome = said.exit != 0 ? REFUSED.matcher(said.err).find() ? Outcome.REFUSAL : Outcome.WRONG
+                    : answer != null && isSame(answer, said.out) ? Outcome.ANSWER : Outcome.WRONG;
             ofAll.merge(outcome, 1, Integer::sum);
             boolean isSound = !isSpoiled && !question.isMistyped();
-            assertFalse(isSound && said.err.contains("is no time"), query + "\n" + said.err);
             if (isSound) ofSound.merge(outcome, 1, Integer::sum);
             if (isSound && outcome != Outcome.ANSWER) System.out.println(query + "\n" + said.err.split("\n")[0]);
             if (outcome == Outcome.WRONG) {

@@ -100,10 +100,10 @@ final class RoundTrip {
         });
         checkPlain("consume", consume("--decode").lines().map(PlainJson::read).toList());
         checkPlain("consume -o json", values(consume("--decode", "-o", "json").lines().map(JsonFields::read).toList()));
-        checkTable("consume -o csv", consume("-o", "csv"), "");
-        checkTable("the console", ways.getPage("/api/topics/" + topic + "/export").substring(1), "");
+        checkTable("consume -o csv", consume("-o", "csv"));
+        checkTable("the console", ways.getPage("/api/topics/" + topic + "/export").substring(1));
         Said sql = ways.command("", "sql", "from " + topic + " order by _offset", "-o", "csv");
-        checkTable("sql", sql.out(), sql.err());
+        checkTable("sql", sql.out());
 
         var pages = new ArrayList<Object>();
         var messages = new ArrayList<Object>();
@@ -127,7 +127,7 @@ final class RoundTrip {
         check(way, shown, (sample, json) -> Sameness.ofJson(sample.plain(), json));
     }
 
-    private void checkTable(String way, String table, String remarks) throws IOException {
+    private void checkTable(String way, String table) throws IOException {
         List<Map<String, String>> rows;
         try (var reader = CsvReader.builder().ofNamedCsvRecord(table)) {
             rows = reader.stream().map(NamedCsvRecord::getFieldsAsMap).toList();
@@ -135,9 +135,7 @@ final class RoundTrip {
         check(way, rows, (sample, row) -> sample.plain().entrySet().stream().allMatch(field -> {
             // SQL appends an underscore to a name that differs from another only in case.
             String cell = row.getOrDefault(field.getKey(), row.get(field.getKey() + "_"));
-            String remark = remarks.lines().filter(each -> each.contains(": \"" + field.getKey() + "\" is "))
-                    .collect(Collectors.joining());
-            return Sameness.ofCell(field.getValue(), cell, remark);
+            return Sameness.ofCell(field.getValue(), cell);
         }));
     }
 

@@ -2,7 +2,6 @@ package moldau.cli.values;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -38,28 +37,28 @@ final class Sameness {
     /// A cell of a table, which has only text.
     ///
     /// @param remark what the command has said about the column's precision; empty if nothing
-    static boolean ofCell(Object plain, String written, String remark) {
+    static boolean ofCell(Object plain, String written) {
         String cell = ExportedCell.text(CsvLine.original(written));
         return switch (plain) {
             case null -> cell.isEmpty();
-            case Sample.Choice it -> ofCell(it.value(), written, remark);
+            case Sample.Choice it -> ofCell(it.value(), written);
             case Boolean flag -> cell.equals(flag.toString());
-            case BigDecimal number -> ofNumber(number, new BigDecimal(cell), remark);
+            case BigDecimal number -> ofNumber(number, new BigDecimal(cell));
             case String text -> cell.equals(text.replace('\0', '\ufffd')) || cell.equals(NOT_FINITE.get(text))
-                    || ofTime(TimeText.parse(text), TimeText.parse(cell), remark);
+                    || ofTime(TimeText.parse(text), TimeText.parse(cell));
             default -> ofJson(plain, PlainJson.read(cell));
         };
     }
 
-    private static boolean ofNumber(BigDecimal number, BigDecimal shown, String remark) {
+    private static boolean ofNumber(BigDecimal number, BigDecimal shown) {
         // Programs print the same double with different digits.
         boolean mayBeDouble = number.scale() != 0 && number.stripTrailingZeros().precision() <= DOUBLE_DIGITS
                 || number.compareTo(new BigDecimal(number.doubleValue())) == 0;
         return number.compareTo(shown) == 0
-                || (mayBeDouble || remark.contains("is DOUBLE")) && number.doubleValue() == shown.doubleValue();
+                || mayBeDouble && number.doubleValue() == shown.doubleValue();
     }
 
-    private static boolean ofTime(Instant time, Instant shown, String remark) {
-        return time != null && (remark.contains("is cut") ? time.truncatedTo(ChronoUnit.MICROS) : time).equals(shown);
+    private static boolean ofTime(Instant time, Instant shown) {
+        return time != null && time.equals(shown);
     }
 }
