@@ -119,7 +119,7 @@ class SchemaCommandsTest {
     /// The JDK sends a request again if its connection ends without a response, and so do load balancers.
     @Test
     void aDeletionOfTheLatestVersionThatIsSentTwiceDeletesOne() throws IOException {
-        for (String type : List.of("'int'", "'long'", "'double'")) ok(type, "schema add twice -");
+        for (String type : List.of("'int'", "'long'", "['long','null']")) ok(type, "schema add twice -");
         var registry = new RemoteRegistry(server.consoleAddress().orElseThrow());
         var responseIsLost = new AtomicBoolean();
         HttpServer balancer = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);

@@ -33,6 +33,7 @@ class SchemaMeaningTest extends CommandsOnNode {
     /// The first row is the earlier one in each field, although its texts sort later.
     @BeforeAll
     static void write() throws IOException {
+        ok("", "schema", "config", "cdc-value", "--compatibility", "none");
         register("cdc-value", "cdc.avsc", ROW.formatted("Timestamp"));
         fill("cdc", """
                 {"id":1,"made":"2026-03-01T14:00:00+05:00","a":{"s":"2026-03-01T10:00:00Z","due":20454,\

@@ -73,9 +73,12 @@ record JsonKeywords(Map<String, Object> all) {
         return Meaning.of(new JsonSchemaTypes().declaration(own));
     }
 
-    /// Returns its `$ref` if it asks for nothing else, and otherwise null.
+    /// Returns its `$ref` if it asks for nothing else, and otherwise null. Generators put a reference into `allOf` to
+    /// give it a description.
     JsonDocuments.Pointer onlyPointer() {
-        return all.get("$ref") instanceof JsonDocuments.Pointer pointer && assertions().size() == 1 ? pointer : null;
+        if (parts().size() != 1 || assertions().size() != 1) return null;
+        return all.get("$ref") instanceof JsonDocuments.Pointer pointer ? pointer
+                : of(parts().getFirst()).onlyPointer();
     }
 
     /// The schemas that a value must fit as well.

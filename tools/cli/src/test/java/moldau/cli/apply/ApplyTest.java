@@ -439,6 +439,12 @@ class ApplyTest {
         ok(moldau(record.formatted("Order", "Part"), "schema add order - --ref Part=part@3"));
         ok(moldau("", "schema delete part --version 1 --yes"));
         ok(moldau("", "schema config part --compatibility full"));
+        ok(moldau("", "schema config times --compatibility none"));
+        for (String unit : List.of("millis", "micros", "nanos")) {
+            ok(moldau("{\"type\":\"long\",\"logicalType\":\"timestamp-" + unit + "\"}",
+                    "schema add times - --type avro"));
+        }
+        ok(moldau("", "schema config times --compatibility backward_transitive"));
         ok(moldau("syntax = \"proto3\";\nmessage A { string a = 1; }", "schema add :.shop:a -"));
         ok(moldau("", "schema config :.shop: --compatibility forward"));
         ok(apply("schemas: {subjects: {j: {versions: [{type: json, schema: '{}'},"
