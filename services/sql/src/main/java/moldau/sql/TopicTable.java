@@ -67,7 +67,7 @@ final class TopicTable implements AutoCloseable {
         } else {
             List<Slice> heads = slices.stream().map(each -> each.first(rowsMax)).toList();
             survey(heads);
-            if (survey.objects() >= rowsMax) slices = heads;
+            if (survey.rows() >= rowsMax) slices = heads;
             else if (!heads.equals(slices)) survey(slices);
             survey(whole.stream().filter(each -> !slices.contains(each)).limit(NEWEST_PARTITIONS)
                     .map(each -> each.last(NEWEST_OFFSETS)).toList());
@@ -186,7 +186,7 @@ final class TopicTable implements AutoCloseable {
     List<String> remarks(boolean withCounts) {
         var remarks = new ArrayList<String>();
         if (withCounts) remarks.add("records read: " + scan.records());
-        if (withCounts && survey.objects() > 0) remarks.add("values read for their types: " + survey.objects());
+        if (withCounts && survey.rows() > 0) remarks.add("records read for their types: " + survey.rows());
         if (scan.skipped() > 0) remarks.add("records that cannot be decoded, and are left out: " + scan.skipped());
         return remarks;
     }

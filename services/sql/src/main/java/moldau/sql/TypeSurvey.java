@@ -1,6 +1,7 @@
 package moldau.sql;
 
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.engine.consumer.Shape;
 import moldau.records.format.JsonReading;
@@ -48,7 +50,7 @@ final class TypeSurvey implements RecordReader {
     private final Map<ReadingPlan, ValueType> types = new WeakHashMap<>();
     private final List<String> path = new ArrayList<>();
     private Struct type = new Struct(null, Map.of(), Set.of());
-    private long objects;
+    private long rows;
 
     TypeSurvey(TopicValues values, FieldSelection wanted) {
         this.values = values;
@@ -59,25 +61,37 @@ final class TypeSurvey implements RecordReader {
         return type;
     }
 
-    /// How many values were objects.
-    long objects() {
-        return objects;
+    /// How many of the records give a row.
+    long rows() {
+        return rows;
     }
 
     @Override
     public Object[] read(TopicPartition partition, Batch batch, Records at) {
-        if (!at.hasValue()) return EMPTY_ROW;
+        boolean isDecoded = !at.hasValue() || learn(Shape.RECEIVED.of(partition, batch, at));
+        if (isDecoded || !values.skipsUndecodable) rows++;
+        return EMPTY_ROW;
+    }
+
+    /// @return false if the value has no fields. The query fails at such a record, if it needs them.
+    private boolean learn(Received record) {
         try {
-            TypedValue value = values.typed(Shape.RECEIVED.of(partition, batch, at));
-            if (!(value.tree(wanted) instanceof Map<?, ?> fields)) return EMPTY_ROW;
+            TypedValue value = values.typed(record);
+            if (isPlainText(value) || !(value.tree(wanted) instanceof Map<?, ?> fields)) return false;
             ValueType own = types.computeIfAbsent(value.plan(), _ -> declare(value.type()));
             keep(TypeInference.widened(type, fields, own));
             note(fields, type);
-            objects++;
+            return true;
         } catch (IllegalArgumentException _) {
-            // The query fails at this record, if it needs it.
+            return false;
         }
-        return EMPTY_ROW;
+    }
+
+    /// This saves a topic of log lines an exception for each record.
+    private static boolean isPlainText(TypedValue value) {
+        ByteBuffer bytes = value.payload();
+        return value.plan().writer() == null && bytes.hasRemaining() && bytes.get(bytes.position()) > ' '
+                && bytes.get(bytes.position()) != '{';
     }
 
     /// Gives each field of a schema its type, whether or not a record has it, and returns what values are read by.
@@ -121,7 +135,7 @@ final class TypeSurvey implements RecordReader {
         extreme.addAll(other.extreme);
         withTimes.addAll(other.withTimes);
         declared.addAll(other.declared);
-        objects += other.objects;
+        rows += other.rows;
     }
 
     private void keep(ValueType wider) {

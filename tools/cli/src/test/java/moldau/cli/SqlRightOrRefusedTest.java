@@ -150,7 +150,7 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
         assertEquals("[29999.5,7]", cells("select sum(n), max(rare) from large"));
         assertEquals("['DECIMAL(28,1)']['BIGINT']", cells("select column_type from (describe large) offset 4"));
         for (String each : new String[] {"from large limit 5", "select n from large where _offset <= 4"}) {
-            assertEquals("% large: records read: 5\n% large: values read for their types: 1005\n",
+            assertEquals("% large: records read: 5\n% large: records read for their types: 1005\n",
                     say("", "sql", each, "--stats").err());
         }
     }
