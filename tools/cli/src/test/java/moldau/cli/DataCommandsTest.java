@@ -325,6 +325,7 @@ class DataCommandsTest extends CommandsOnNode {
     void aConditionThatNoRecordCanMeetIsExplained() {
         Said said = say("", "consume", "orders", "--from-beginning", "--exit", "--where", "contry = 'DE'");
 
+        assertEquals(1, said.exit());
         assertTrue(said.err().contains("has “contry” (the values have fields such as id, country"), said.err());
     }
 

@@ -156,7 +156,7 @@ class SchemaCommandsTest {
         ok("syntax = 'proto3'; import 'price.proto'; message Sale { Price price = 1; }",
                 "schema add sales-value - --ref price.proto=price");
         ok("{'price':{'cents':99}}\n{'price':{'cents':1000}}", "produce sales --encode");
-        assertEquals("{'price':{'cents':'1000'}}\n",
+        assertEquals("{'price':{'cents':1000}}\n",
                 ok("", "consume sales --from-beginning --exit --decode --where value.price.cents>100"));
     }
 

@@ -193,10 +193,10 @@ class SchemaMeaningTest extends CommandsOnNode {
     }
 
     @Test
-    void daysWithoutASchemaGetANotice() {
+    void daysWithoutASchemaCannotBeComparedWithATime() {
         fill("bare", "{\"due\":20454}\n");
 
         assertTrue(say("", "consume", "bare", "--from-beginning", "--exit", "--where", "due < 2026-01-01").err()
-                .contains("if they count days"));
+                .startsWith("error M-2053"));
     }
 }

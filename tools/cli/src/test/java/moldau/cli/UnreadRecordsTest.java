@@ -3,6 +3,7 @@ package moldau.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,13 +44,34 @@ class UnreadRecordsTest extends CommandsOnNode {
     }
 
     @Test
-    void aCorruptValueIsCountedAndLacksNoField() {
+    void aCorruptValueFailsASearchWhoseAnswerDependsOnIt() {
         Said said = search("torn", "note = null");
 
-        assertEquals("02", said.out());
+        assertEquals(1, said.exit());
+        assertTrue(said.err().startsWith("error M-2052") && said.err().contains("offset 1 of torn-0"), said.err());
+        assertEquals(new Said(0, "1", ""), search("torn", "cut"));
+        assertEquals(new Said(0, "0", ""), search("torn", "n = 1 and offset != 1 and offset != 2"));
+        assertTrue(say("", "replay", "torn", "--where", "n = 1", "--dry-run").err().contains("--skip-undecodable"));
+    }
+
+    @Test
+    void aSkippedValueIsCountedAndLacksNoField() {
+        Said said = say("", "consume", "torn", "--from-beginning", "--exit", "--where", "note = null", "-f", "%o",
+                "--skip-undecodable");
+
+        assertEquals("0 02", said.exit() + " " + said.out());
         assertTrue(said.err().contains("2 records could not be read (first at offset 1 of torn-0"), said.err());
-        assertEquals("", search("torn", "cut").err());
-        assertTrue(say("", "replay", "torn", "--where", "n = 1", "--dry-run").err().contains("2 records could not"));
+    }
+
+    @Test
+    void aFieldMustOccurEvenIfOnlyAsNull() {
+        fill("nulls", "{\"note\":null,\"in\":{\"n\":NaN}}\n");
+
+        assertEquals(new Said(0, "", ""), search("nulls", "note = 'x' or in.n > 1"));
+        assertEquals(new Said(0, "0", ""), search("nulls", "in.n = null"));
+        for (String each : List.of("nota = 'x'", "in.m > 1", "nota = null")) {
+            assertTrue(search("nulls", each).err().startsWith("error M-2053"), each);
+        }
     }
 
     @Test

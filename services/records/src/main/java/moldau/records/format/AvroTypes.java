@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import moldau.records.format.DataType.Simple;
 import moldau.records.format.DataType.Time;
 import org.apache.avro.LogicalTypes;
@@ -97,8 +96,7 @@ final class AvroTypes {
     private DataType record(Schema schema) {
         var fields = new DataType.Fields(schema.getFullName(), ConnectMetadata.of(schema.getObjectProps()));
         records.put(schema, fields);
-        fields.alias(schema.getAliases(), schema.getFields().stream()
-                .collect(Collectors.toMap(Schema.Field::name, Schema.Field::aliases)));
+        fields.setAvro(schema);
         for (Schema.Field each : schema.getFields()) fields.add(each.name(), declaration(each.schema(), each));
         return fields;
     }

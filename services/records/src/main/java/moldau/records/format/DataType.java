@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import moldau.records.json.PlainJson;
+import org.apache.avro.Schema;
 
 /// How a schema stores a value, at every level, in terms that all formats share. It describes what
 /// [ParsedSchema#decode] gives in the stored spelling. Whoever reads values takes their [ValueType] instead.
@@ -127,9 +128,8 @@ public sealed interface DataType {
         private final Map<String, Declaration> declarations = new HashMap<>();
         private final String name;
         private final ConnectMetadata connect;
-        /// Null unless it is a record of Avro, which reads only those of its own name and its aliases.
-        private Set<String> typeAliases;
-        private Map<String, Set<String>> fieldAliases = Map.of();
+        /// Null unless it is a record of Avro, which has rules of its own for reading older versions.
+        private Schema avro;
 
         Fields(String name, ConnectMetadata connect) {
             this.name = name;
@@ -142,19 +142,26 @@ public sealed interface DataType {
             declarations.put(field, declaration);
         }
 
-        /// Notes Avro's former names. Called only while the type is being built from a schema.
-        void alias(Set<String> ofType, Map<String, Set<String>> ofFields) {
-            typeAliases = ofType;
-            fieldAliases = ofFields;
+        /// Called only while the type is being built from a schema.
+        void setAvro(Schema record) {
+            avro = record;
         }
 
         Set<String> aliasesOf(String field) {
-            return fieldAliases.getOrDefault(field, Set.of());
+            return avro == null ? Set.of() : avro.getField(field).aliases();
+        }
+
+        /// A field's declaration, with the default that a value of an older version gets. In Avro, that is the field's
+        /// own, and never one that Connect has noted.
+        Declaration forOlderValues(String field) {
+            Declaration own = declaration(field);
+            return avro == null ? own : new Declaration(own.type(), own.isRequired(),
+                    () -> AvroDefaults.alone(avro.getField(field)).get(field), own.connect());
         }
 
         /// Whether this is a later version of that record, and not the type of another event.
         boolean reads(Fields written) {
-            return typeAliases == null || typeAliases.contains(written.name)
+            return avro == null || avro.getAliases().contains(written.name)
                     || ("." + name).endsWith("." + written.name.substring(written.name.lastIndexOf('.') + 1));
         }
 

@@ -156,7 +156,7 @@ public final class MeaningSink implements ValueSink {
         wanted = isPart || frame.plan.becomesList ? FieldSelection.ALL
                 : step == null ? frame.wanted.field(name) : step.within(frame.wanted);
         if (step != null) frame.seen.set(step.index);
-        if (wanted == null) return false;
+        if (wanted == null || step == null && frame.object.hidden.contains(name)) return false;
         plan = step == null ? frame.object.others : step.plan();
         if (step != null && step.name.length() > name.length()) count(step.name.length());
         return out.field(step == null ? name : step.name);

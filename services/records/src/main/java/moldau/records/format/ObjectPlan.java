@@ -2,8 +2,10 @@ package moldau.records.format;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import moldau.records.format.DataType.Fields;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.PlainJson;
@@ -72,6 +74,8 @@ final class ObjectPlan {
     final List<Step> all = new ArrayList<>();
     /// The fields that a record may lack, and then gets from the latest version.
     final List<Step> added = new ArrayList<>();
+    /// The dropped fields whose names the latest version has given to others.
+    final Set<String> hidden = new HashSet<>();
     private final Map<String, Step> byWrittenName = new HashMap<>();
 
     ObjectPlan(ValuePlan entries) {
@@ -91,13 +95,14 @@ final class ObjectPlan {
         for (String each : to == null ? List.<String>of() : to.types().keySet()) {
             // A new field may have the name that a renamed one was written with.
             String source = sources.getOrDefault(each, sources.containsValue(each) ? null : each);
-            var step = new Step(each, from.declaration(source), to.declaration(each));
+            var step = new Step(each, from.declaration(source), to.forOlderValues(each));
             if (source != null) byWrittenName.put(source, step);
             if (!from.types().containsKey(source) || to.declaration(each).number() > 0) added.add(step);
         }
         for (String each : from.types().keySet()) {
-            if (byWrittenName.containsKey(each) || to != null && to.types().containsKey(each)) continue;
-            byWrittenName.put(each, new Step(each, from.declaration(each), Declaration.OPEN));
+            if (byWrittenName.containsKey(each)) continue;
+            if (to != null && to.types().containsKey(each)) hidden.add(each);
+            else byWrittenName.put(each, new Step(each, from.declaration(each), Declaration.OPEN));
         }
     }
 
@@ -120,7 +125,7 @@ final class ObjectPlan {
             if (!from.types().containsKey(name)) addAlias(name, from, to, sources);
         }
         for (String name : List.copyOf(sources.values())) {
-            if (!sources.containsKey(name)) addAlias(name, from, to, sources);
+            if (!sources.containsKey(name) && to.types().containsKey(name)) addAlias(name, from, to, sources);
         }
         return sources;
     }

@@ -58,7 +58,14 @@ public final class ValuePlan {
                 writer instanceof AvroSchema, new HashMap<>());
     }
 
+    /// Whether no schema says anything about the values.
+    public boolean isOpen() {
+        return written == Declaration.OPEN && latest == Declaration.OPEN;
+    }
+
     ValuePlan below(Declaration itsWritten, Declaration itsLatest) {
+        // All places without a schema are alike, so that no value can make the plan grow.
+        if (isOpen() && itsWritten == Declaration.OPEN && itsLatest == Declaration.OPEN) return this;
         return new ValuePlan(itsWritten, itsLatest, scalar.countsTimes, shared);
     }
 

@@ -91,7 +91,8 @@ public final class ReadingPlan {
 
     void read(ByteBuffer payload, Form form, FieldSelection wanted, ValueSink sink) {
         try {
-            reader.accept(payload.duplicate(), sink(form).into(wanted, sink));
+            boolean changesNothing = evolved.isOpen() && wanted.isAll();
+            reader.accept(payload.duplicate(), changesNothing ? sink : sink(form).into(wanted, sink));
         } catch (IllegalArgumentException e) {
             throw name == null ? e : new IllegalArgumentException(mismatch(name, e), e);
         }

@@ -209,8 +209,13 @@ public final class RecordFields {
         return value() instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
     }
 
+    /// The names of those fields. An older record has them in the order of the latest schema.
     public Set<String> names() {
-        return object().keySet();
+        if (!hasEvolved() || !(type(false) instanceof ValueType.Struct latest)) return object().keySet();
+        var names = new LinkedHashSet<>(latest.fields().keySet());
+        names.retainAll(object().keySet());
+        names.addAll(object().keySet());
+        return names;
     }
 
     /// Returns the [FieldPath] names of the value's first `countMax` leaf fields.

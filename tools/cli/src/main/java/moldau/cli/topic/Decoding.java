@@ -105,6 +105,8 @@ final class Decoding implements LazyRecord.Parts {
         var lazy = new LazyRecord(record, this, MemoryMeter.UNLIMITED);
         if (!wanted.matches(lazy)) {
             if (skips || wanted.unread().lastCorruption() == null) return null;
+            unreadTold = wanted.unread().count();
+            hasExplained = true;
             throw Failure.of(Exit.FAILED, "M-2052 UNREADABLE_RECORD", "--where cannot tell whether a record matches: "
                     + wanted.unread().lastCorruption()).hint("to leave out such records", SKIP);
         }

@@ -46,8 +46,20 @@ final class Sameness {
             case BigDecimal number -> ofNumber(number, new BigDecimal(cell));
             case String text -> cell.equals(text.replace('\0', '\ufffd')) || cell.equals(NOT_FINITE.get(text))
                     || ofTime(TimeText.parse(text), TimeText.parse(cell));
-            default -> ofJson(plain, PlainJson.read(cell));
+            default -> ofJson(plain, withoutAddedNulls(PlainJson.read(cell), plain));
         };
+    }
+
+    /// A struct of SQL has a null for each field that a value lacks.
+    private static Object withoutAddedNulls(Object shown, Object plain) {
+        if (plain instanceof Sample.Choice choice) return withoutAddedNulls(shown, choice.value());
+        if (shown instanceof Map<?, ?> map && plain instanceof Map<?, ?> own) {
+            map.entrySet().removeIf(each -> each.getValue() == null && !own.containsKey(each.getKey()));
+            map.forEach((name, each) -> withoutAddedNulls(each, own.get(name)));
+        } else if (shown instanceof List<?> list && plain instanceof List<?> own && list.size() == own.size()) {
+            for (int i = 0; i < list.size(); i++) withoutAddedNulls(list.get(i), own.get(i));
+        }
+        return shown;
     }
 
     private static boolean ofNumber(BigDecimal number, BigDecimal shown) {

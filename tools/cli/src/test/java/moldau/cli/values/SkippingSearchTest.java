@@ -172,13 +172,21 @@ class SkippingSearchTest {
 
             assertEquals(expected, consume(where).out().lines().sorted().toList(), what);
             assertEquals(expected, inConsole(where), what);
+            Where whole = Where.parse(where);
+            ALL.forEach(whole::matches);
+            // An export is refused if the condition cannot tell whether it needs a corrupt record.
+            if (whole.unread().corruptCount() > 0) continue;
             assertEquals(expected, Pattern.compile("\r\n[-\\d]+T[^,]+,(\\d+),(\\d+),").matcher(ask("export", where, ""))
                     .results().map(each -> each.group(1) + ":" + each.group(2)).sorted().toList(), what);
         }
     }
 
     private static Said consume(String where) {
-        return ways.command("", "consume", "changes", "--from-beginning", "--exit", "--where", where, "-f", "%p:%o\\n");
+        Said said = ways.attempt("", "consume", "changes", "--from-beginning", "--exit", "--where", where,
+                "--skip-undecodable", "-f", "%p:%o\\n");
+        // The few records within a condition's bounds may all lack one of its fields.
+        assertTrue(said.exit() == 0 || said.err().contains("M-2053"), said.err());
+        return said;
     }
 
     private static String ask(String route, String where, String more) throws Exception {
@@ -245,11 +253,13 @@ class SkippingSearchTest {
         "select sum(c.after.total), count(distinct after) from %s c",
         "select sum(after.total), count(distinct c.after['town']), sum(tags[1]) from %s c",
         "select sum(a.after.total) from %1$s a join %1$s b using (after)",
-        "select sum(after.total), sum(length(to_json(c))) from %s c",
+        "select sum(after.total), sum(length(to_json(c)->>'$')) from %s c",
         "select max(a.town), sum(t) from (select after a, after.total t from %s c)"})
     void aQueryGivesWhatItGivesWithAllFields(String query) {
-        Said whole = ways.command("", "sql", query.formatted("(select * from changes)"), "-o", "csv");
-        assertEquals(whole.out(), ways.command("", "sql", query.formatted("changes"), "-o", "csv").out(),
-                "seed " + SEED);
+        assertEquals(sql(query.formatted("(select * from changes)")), sql(query.formatted("changes")), "seed " + SEED);
+    }
+
+    private static String sql(String query) {
+        return ways.command("", "sql", query, "--skip-undecodable", "-o", "csv").out();
     }
 }

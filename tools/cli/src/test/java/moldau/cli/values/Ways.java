@@ -41,11 +41,15 @@ final class Ways implements AutoCloseable {
 
     /// Runs a command that must succeed.
     Said command(String input, String... words) {
+        Said said = attempt(input, words);
+        assertEquals(Exit.OK, said.exit(), () -> List.of(words) + ": " + said.err());
+        return said;
+    }
+
+    Said attempt(String input, String... words) {
         var all = new ArrayList<>(List.of(words));
         all.addAll(List.of("-b", server.bootstrapServers()));
-        Said said = Said.of(input, all, Map.of("XDG_STATE_HOME", directory.toString()));
-        assertEquals(Exit.OK, said.exit(), () -> all + ": " + said.err());
-        return said;
+        return Said.of(input, all, Map.of("XDG_STATE_HOME", directory.toString()));
     }
 
     String get(String path, String accepted) throws IOException, InterruptedException {
