@@ -126,7 +126,9 @@ final class FieldComparison implements Predicate<RecordFields> {
     /// Values without an order, such as booleans and lists, can only be equal or not.
     private boolean isEqualOrNot(Object found) {
         boolean asksEquality = sign.equals("=") || sign.equals("!=");
-        if (asksEquality && (wanted == null || wanted.getClass() == found.getClass())) wasCompared = true;
+        // A NaN has no order, but the condition is right to compare its field with a number.
+        boolean isNaN = found instanceof Double && wanted instanceof BigDecimal;
+        if (isNaN || asksEquality && (wanted == null || wanted.getClass() == found.getClass())) wasCompared = true;
         else incomparable = found;
         return asksEquality && Objects.equals(found, wanted) == sign.equals("=");
     }
