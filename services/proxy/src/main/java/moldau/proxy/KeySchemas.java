@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.records.key.KeyForm;
+import moldau.records.subject.RegistryError;
 import moldau.wire.batch.SchemaMark;
 
 /// Finds the schema with which one caller's keys are encoded. New keys are spelled as the topic's stored keys are, or
@@ -33,8 +34,14 @@ final class KeySchemas {
     ///
     /// @return null if keys are stored as text
     RegisteredSchema of(String topic, boolean serializes) {
-        RegisteredSchema latest = caller.latestSchema(SchemaMark.KEY.subject(topic));
-        if (latest == null) return null;
+        RegisteredSchema latest = null;
+        try {
+            latest = caller.latestSchema(SchemaMark.KEY.subject(topic));
+            if (latest == null) return null;
+        } catch (RegistryError e) {
+            // A request without schemas needs no registry, as long as the topic's keys name none either.
+            if (serializes) throw e;
+        }
         var writer = new Writer(topic, serializes);
         Choice known = choices.get(writer);
         Choice choice = known == null || known.isStale() ? renew(writer, latest) : known;

@@ -75,7 +75,7 @@ final class ProxyCaller implements Logins.Clients {
         return cluster.keyReader(topic);
     }
 
-    /// The topic's limits as they were at most a minute ago.
+    /// The topic's limits as they were at most a minute ago, or as they are now if `isRenewed`.
     TopicLimits limits(String topic, boolean isRenewed) {
         TopicLimits known = limits.get(topic);
         if (known != null && !isRenewed && !known.isStale()) return known;

@@ -105,8 +105,9 @@ final class RecordWrite {
         events.clear();
         PlacedRecords placed;
         try {
-            placed = PlacedRecords.of(
-                    unplaced, call.caller().placement(call.topic()), partitioner, producer.partitions(call.topic()));
+            placed = PlacedRecords.of(unplaced, call.caller().placement(call.topic()), partitioner,
+                    producer.partitions(call.topic()),
+                    copies -> call.charge().add((long) BodyLimits.BYTES_PER_RECORD * copies));
         } catch (AmbiguousKey e) {
             return Collections.nCopies(unplaced.size(), Result.failed(new ProxyError(ProxyError.INVALID,
                     e.getMessage() + "; add partitioner=java, librdkafka or sarama to the query")));
@@ -115,8 +116,6 @@ final class RecordWrite {
             return Collections.nCopies(unplaced.size(), Result.failed(failure.at("the record was not sent")));
         }
         if (!placed.notices().isEmpty()) call.http().notice(String.join("; ", placed.notices()));
-        call.charge().add(BodyLimits.BYTES_PER_RECORD
-                * placed.records().stream().mapToLong(each -> each.copies().size()).sum());
         List<Event> all = placed.records().stream()
                 .flatMap(each -> Stream.concat(Stream.of(each.event()), each.copies().stream())).toList();
         Iterator<Result> results = send(all).iterator();

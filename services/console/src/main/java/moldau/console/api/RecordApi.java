@@ -334,7 +334,7 @@ final class RecordApi {
         PlacedRecords placed;
         try {
             placed = PlacedRecords.of(List.of(event), placement, ReplayApi.partitioner(given),
-                    KeyPlacement.isPlacedByKey(event) ? cluster.producer().partitions(topic) : 0);
+                    KeyPlacement.isPlacedByKey(event) ? cluster.producer().partitions(topic) : 0, _ -> {});
         } catch (AmbiguousKey e) {
             throw new Refusal(400, "Choose a partitioner: " + e.getMessage() + ".");
         }

@@ -3,6 +3,7 @@ package moldau.records.key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import moldau.client.Event;
 
@@ -17,8 +18,10 @@ public record PlacedRecords(List<Placed> records, List<String> notices) {
     /// Blocks.
     ///
     /// @param named the partitioner that the request names, or null
+    /// @param copied is told how many copies each tombstone gets, and may throw
     /// @throws AmbiguousKey if the request has to name one
-    public static PlacedRecords of(List<Event> events, KeyPlacement placement, KeyPartitioner named, int partitions) {
+    public static PlacedRecords of(
+            List<Event> events, KeyPlacement placement, KeyPartitioner named, int partitions, IntConsumer copied) {
         if (events.stream().noneMatch(KeyPlacement::isPlacedByKey)) {
             return new PlacedRecords(events.stream().map(each -> new Placed(each, List.of())).toList(), List.of());
         }
@@ -27,8 +30,9 @@ public record PlacedRecords(List<Placed> records, List<String> notices) {
         notices.add(choice.notice());
         Supplier<List<Placed>> place = () -> events.stream().map(each -> {
             boolean isCopied = KeyPlacement.needsSearch(each, partitions);
-            return new Placed(
-                    choice.placed(each, partitions, isCopied), isCopied ? placement.copiesOf(each) : List.of());
+            List<Event> copies = isCopied ? placement.copiesOf(each) : List.of();
+            if (isCopied) copied.accept(copies.size());
+            return new Placed(choice.placed(each, partitions, isCopied), copies);
         }).toList();
         List<Placed> placed;
         if (events.stream().noneMatch(each -> KeyPlacement.needsSearch(each, partitions))) {
