@@ -52,8 +52,8 @@ public record SchemaDefinition(String type, String text, List<Use> references, O
         return object;
     }
 
-    /// Returns this schema to a writer. No writer of Moldau applies rules, so one that ignored them would store in clear
-    /// text what a rule encrypts.
+    /// Returns this schema to a writer. No writer of Moldau applies rules, so one that ignored them would store in
+    /// clear text what a rule encrypts.
     ///
     /// @throws RegistryError if it has a rule for writing that is not disabled
     public SchemaDefinition forWriting() {
