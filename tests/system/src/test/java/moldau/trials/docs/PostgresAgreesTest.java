@@ -21,8 +21,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
-import moldau.registry.rest.RegistryClient;
-import moldau.registry.rest.RemoteRegistry;
 import moldau.server.Server;
 import moldau.trials.kit.FreePort;
 import org.junit.jupiter.api.Tag;
@@ -59,8 +57,8 @@ class PostgresAgreesTest {
                 "the Connect worker and Debezium are not downloaded; .ci/run downloads them");
         try (var postgres = new Postgres();
                 Server node = Server.startDevelopment(Map.of("log.dirs", home.resolve("data").toString(),
-                        "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
-                        "moldau.http.listeners", "http://127.0.0.1:0", "moldau.durability", "replicated"));
+                        "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.http.listeners", "",
+                        "moldau.durability", "replicated"));
                 var shell = new PageSession(home)) {
             postgres.start();
             postgres.environment().forEach(shell::export);
@@ -71,12 +69,8 @@ class PostgresAgreesTest {
 
             awaitEqualCopies(shell);
             filtersCountTheSame(shell, node);
-            var registry = new RegistryClient(new RemoteRegistry(node.consoleAddress().orElseThrow()));
             // Debezium asks the catalog for defaults when it reads a change, so each round waits for the one before.
             for (int round = 0; round < ALTERATIONS; round++) {
-                for (RandomTable each : tables) {
-                    if (each.mayChangeUnit()) registry.setLevel("shop.public." + each.name + "-value", "NONE");
-                }
                 var changes = new StringBuilder();
                 for (RandomTable each : tables) changes.append(allowed(shell, each, each.change()));
                 assertEquals("", psql(shell, changes.toString()));

@@ -132,11 +132,6 @@ final class RandomTable {
                 .formatted(name, updated.name, value(updated), random.nextInt(5), random.nextInt(FIRST_ROWS));
     }
 
-    /// Whether a change may give a column another unit, which the registry takes only at the level `NONE`.
-    boolean mayChangeUnit() {
-        return columns.stream().anyMatch(each -> each.type.equals("timestamp(3)"));
-    }
-
     private String alteration() {
         Column old = any(columns);
         int choice = random.nextInt(5);
