@@ -63,7 +63,8 @@ final class JsonCompatibility {
             JsonEffort.bounded(0, () -> new JsonCompatibility(comparison).report(pair(reader, writer, "#"), found));
         } catch (JsonEffort.TooComplex | PatternSyntaxException | StackOverflowError e) {
             if (found.stream().allMatch(Conflict::changesValues)) {
-                found.add(Conflict.unreadable("#: the schemas are too complex to compare"));
+                found.add(Conflict.unreadable(
+                        "#: the schemas are too complex to compare, so only the level NONE accepts this version"));
             }
         }
         return List.copyOf(found);

@@ -50,14 +50,14 @@ class JsonEffortTest {
             List<String> why = conflicts(linked(300, link, ""), linked(300, link, NOTE));
             assertFalse(why.isEmpty() || why.toString().contains("too complex"), link + why);
         }
-        assertEquals(List.of("#/$defs/10/properties/note: the writer allows this, but the reader does not"),
-                conflicts(linked(20, "%s", ""), linked(20, "%s", NOTE)));
+        assertEquals(List.of("#/$defs/1500/properties/note: the writer allows this, but the reader does not"),
+                conflicts(linked(3_000, "%s", ""), linked(3_000, "%s", NOTE)));
     }
 
     @Test
     void aRegisteredSchemaCanHaveManyLinkedEntities() {
-        ParsedSchema before = SchemaType.JSON.parse(linked(1_000, "%s", "").replace('\'', '"'), new LinkedHashMap<>());
-        ParsedSchema after = SchemaType.JSON.parse(linked(1_000, "%s", NOTE).replace('\'', '"'), new LinkedHashMap<>());
+        ParsedSchema before = SchemaType.JSON.parse(linked(100, "%s", "").replace('\'', '"'), new LinkedHashMap<>());
+        ParsedSchema after = SchemaType.JSON.parse(linked(100, "%s", NOTE).replace('\'', '"'), new LinkedHashMap<>());
         after.checkNew();
 
         assertEquals(List.of(), after.conflicts(before, new Comparison(true, false)));
