@@ -92,6 +92,10 @@ final class ScalarPlan {
     }
 
     static Object meant(DataType.Logical type, Object stored, boolean isReversible) {
+        // A `google.type.Date` of which no part is set is no date.
+        boolean isUnset = type.type() == LogicalType.DATE_PARTS && stored instanceof Map<?, ?> parts
+                && parts.values().stream().allMatch(each -> each instanceof Long part && part == 0);
+        if (isUnset && !isReversible) return null;
         Object meant = type.meant(stored);
         if (meant == null || isReversible && !type.spells(meant, stored)) return stored;
         return isReversible || !(meant instanceof BigDecimal number) ? meant : trimmed(number);

@@ -29,7 +29,8 @@ class MeaningTest {
 
     private static ParsedSchema protobuf(String fields) {
         return SchemaType.PROTOBUF.parse("syntax = 'proto3'; import 'google/protobuf/duration.proto';"
-                + " import 'confluent/type/decimal.proto'; message R { " + fields + " }", new LinkedHashMap<>());
+                + " import 'confluent/type/decimal.proto'; import 'google/type/date.proto';"
+                + " message R { " + fields + " }", new LinkedHashMap<>());
     }
 
     private static String json(String text) {
@@ -79,6 +80,7 @@ class MeaningTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             uint64 | '18446744073709551615' | 18446744073709551615 |
+            google.type.Date | {} | null | {'year':0,'month':0,'day':0}
             google.protobuf.Duration | '-1.500s' | 'PT-1.5S' |
             confluent.type.Decimal | {'value':'Dw==','precision':2,'scale':1} | 1.5 |
             confluent.type.Decimal | {'value':'Dw==','scale':1} | 1.5 | {'value':'Dw==','precision':0,'scale':1}
