@@ -524,7 +524,7 @@ class DataCommandsTest extends CommandsOnNode {
         register("hashes-value", "hash.proto", "syntax = \"proto3\"; message Hash { uint64 sum = 1; }");
         fill("hashes", "sum\n18446744073709551615\n", "--csv", "--encode");
 
-        assertEquals("{\"sum\":\"18446744073709551615\"}\n", read("hashes", "--decode"));
+        assertEquals("{\"sum\":18446744073709551615}\n", read("hashes", "--decode"));
     }
 
     @Test

@@ -124,7 +124,7 @@ class SchemaVersionsTest {
         ways.command("{}", "produce", "keyed", "--key-schema", "keyed-key", "-k", "a");
         ways.command("[\"string\",\"long\"]", "schema", "add", "keyed-key", "-");
 
-        for (String query : List.of("key=a", "key_field=id", "key=a&schema=none")) {
+        for (String query : List.of("key=a", "key_field=id", "key=a&schema=none&key_schema=none")) {
             ways.post("/topics/keyed?" + query, "application/json", "{\"id\":\"a\"}");
         }
 
