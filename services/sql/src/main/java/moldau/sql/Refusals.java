@@ -27,6 +27,7 @@ final class Refusals {
     /// The functions on times whose results have no nanoseconds anyway.
     private static final Pattern OF_CALENDAR = Pattern.compile(
             "date_?(trunc|part|diff)|time_bucket|strftime|timezone|.*(year|quarter|month|week|day|dow|hour|minute).*");
+    private static final Pattern HAS_OFFSET = Pattern.compile(":\\d\\d(\\.\\d+)? ?[-+](?![0:]+$)[\\d:]+$");
     private static final Pattern BEGINS_LIKE_JSON = Pattern.compile("[-\\d\"{\\[]|true$|false$|null$");
     private static final Set<String> EQUALITIES = Set.of("COMPARE_EQUAL", "COMPARE_NOTEQUAL", "COMPARE_IN",
             "COMPARE_NOT_IN", "COMPARE_DISTINCT_FROM", "COMPARE_NOT_DISTINCT_FROM");
@@ -41,7 +42,7 @@ final class Refusals {
             checkSubscript(each);
             checkJson(each);
             checkDecimal(each);
-            checkNanoseconds(each);
+            checkTime(each);
         }
     }
 
@@ -89,9 +90,16 @@ final class Refusals {
         }
     }
 
-    private static void checkNanoseconds(Operation call) {
-        if (call.name().equals(BoundPlan.IMPLICIT_CAST) && type(call.first()).endsWith("_NS")
-                && type(call.result()).matches("TIME.*(?<!_NS)") && !OF_CALENDAR.matcher(call.caller()).matches()) {
+    private static void checkTime(Operation call) {
+        if (!call.name().equals(BoundPlan.IMPLICIT_CAST)) return;
+        if (type(call.result()).matches("TIME(STAMP)?(_NS)?") && constant(call.first()) instanceof String text
+                && HAS_OFFSET.matcher(text).find()) {
+            throw needsCast("DuckDB would ignore the offset of '" + Printable.escape(text) + "', because it meets a "
+                    + type(call.result()) + " without a zone").hint("either", "write the time in UTC")
+                    .hint("or, for a timestamp", "timestamptz '" + Printable.escape(text) + "'");
+        }
+        if (type(call.first()).endsWith("_NS") && type(call.result()).matches("TIME.*(?<!_NS)")
+                && !OF_CALENDAR.matcher(call.caller()).matches()) {
             throw needsCast("DuckDB would round the nanoseconds of " + named(call.first()))
                     .hint("for microseconds", "NAME::timestamptz, or NAME::timestamp")
                     .hint("for the exact number", "epoch_ns(NAME)");

@@ -354,7 +354,7 @@ class DataCommandsTest extends CommandsOnNode {
                 .forEach((condition, expected) -> {
                     Said said = say("", "sql", "select count(*) from orders o where " + condition, "--stats");
                     assertEquals(expected, said.out().lines().toList().getLast() + " "
-                            + said.err().replace("% orders: records read: ", "").strip(), condition);
+                            + said.err().split("\n")[0].replace("% orders: records read: ", ""), condition);
                 });
     }
 

@@ -62,11 +62,11 @@ class SchemaMeaningTest extends CommandsOnNode {
 
     @Test
     void sqlAndConditionsCompareByMeaning() {
-        assertOnlySecondMatches("cdc", "a.due >= '2026-02-01'", "a.ts != '1970-01-02 02:00:00+02:00'",
+        assertOnlySecondMatches("cdc", "a.due >= '2026-02-01'", "a.ts != '1970-01-02 00:00:00+00:00'",
                 "a.ns > '1970-01-01 00:00:00'", "a.t > '01:00'", "a.tt > '10:00:00'", "a.tz > '2026-03-01 10:00:00'",
                 "a.k > 1250", "a.n > 1.75");
         for (String each : List.of("a.tt > '12:00:00+02:00'", "made > '2026-03-01 12:00'",
-                "a.s > '2026-03-01 10:00:00'")) {
+                "a.s > '2026-03-01 10:00:00'", "a.ts != '1970-01-02 02:00:00+02:00'")) {
             assertEquals("1", offsets("cdc", each), each);
         }
         assertEquals("1", offsets("cdc", "a.days.* > 2026-01-01"));
@@ -86,6 +86,8 @@ class SchemaMeaningTest extends CommandsOnNode {
                 select sum(a.n), sum(a.k) from cdc => [3.5,2500]
                 select id from cdc where made::timestamptz < '2026-03-01 12:00' => [1]
                 select id from cdc where made < '2026-03-01 12:00' => refused: M-2082
+                select id from cdc where a.ts = timestamptz '1970-01-02 02:00:00+02:00' => [1]
+                select id from cdc where a.ts = '1970-01-02 02:00:00+02:00' => refused: ignore the offset
                 select id from cdc where a.due > 20454 => refused: M-2081
                 select a.due * 2 from cdc => refused: M-2081
                 select length(a.due) from cdc => refused: M-2081""");
@@ -134,7 +136,8 @@ class SchemaMeaningTest extends CommandsOnNode {
                 message G { google.type.Date d = 1; google.type.TimeOfDay t = 2; google.protobuf.Duration took = 3;
                   confluent.type.Decimal n = 4; }""");
         fill("g", """
-                {"d":{},"t":{"hours":9},"took":"9s","n":{"value":"Dw==","scale":1}}
+                {"d":{"year":2025,"month":12,"day":31},"t":{"hours":9},"took":"9s",\
+                "n":{"value":"Dw==","scale":1}}
                 {"d":{"year":2026,"month":3,"day":1},"t":{"hours":10},"took":"10s","n":{"value":"Ag=="}}
                 """, "--encode");
 

@@ -3,6 +3,7 @@ package moldau.cli.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +33,7 @@ class DuckDbAgreesTest {
     private static final long SEED = Long.getLong("sql.seed", 1);
     private static final int QUERIES_PER_TOPIC = 20;
     private static final int ROWS = 120;
+    private static final Pattern FRACTION = Pattern.compile("(?<=[:,\\[])-?\\d+\\.\\d+(?=[,}\\]])");
 
     @TempDir
     static Path directory;
@@ -101,7 +104,7 @@ class DuckDbAgreesTest {
             if (scalars.oneIn(3)) {
                 compareAsParquet(query);
             } else {
-                assertEquals(rows(query), ways.command("", "sql", query, "-o", "json").out().lines().toList(),
+                assertEquals(rows(query), byValue(ways.command("", "sql", query, "-o", "json").out().lines()),
                         "seed " + SEED + ": " + query);
             }
         }
@@ -116,10 +119,18 @@ class DuckDbAgreesTest {
     }
 
     private static List<String> rows(String query) {
-        return judge.column("select to_json(found)::varchar from (" + query + ") found");
+        return byValue(judge.column("select to_json(found)::varchar from (" + query + ") found").stream());
+    }
+
+    /// Without a schema, a number with few places is a decimal for us and a double for DuckDB, so 1.50 must equal
+    /// 1.5.
+    private static List<String> byValue(Stream<String> rows) {
+        return rows.map(row -> FRACTION.matcher(row)
+                .replaceAll(each -> new BigDecimal(each.group()).stripTrailingZeros().toPlainString())).toList();
     }
 
     private static List<String> types(String query) {
-        return judge.column("select column_type from (describe " + query + ")");
+        return judge.column("select column_type from (describe " + query + ")").stream()
+                .map(each -> each.replaceAll("DECIMAL\\(28,[1-6]\\)", "DOUBLE")).toList();
     }
 }
