@@ -105,6 +105,14 @@ class SchemaMeaningTest extends CommandsOnNode {
     }
 
     @Test
+    void theResultOfAQueryCanBeImportedAgain() {
+        fill("cdc-again", sql("from cdc"), "--csv", "--schema", "cdc-value");
+
+        String query = "select * exclude (_timestamp) from ";
+        assertEquals(cells(query + "cdc"), cells(query + "\"cdc-again\""));
+    }
+
+    @Test
     void aRecordIsReadByTheLatestVersionOfItsOwnSubject() throws IOException {
         String schema = """
                 {"type":"record","name":"%s","fields":[{"name":"cents","type":"long"}%s]}""";

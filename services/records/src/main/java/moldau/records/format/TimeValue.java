@@ -58,7 +58,9 @@ public record TimeValue(Kind kind, long seconds, int nanos) implements Comparabl
                 case INSTANT -> TimeText.parseWithOffset(text) instanceof Instant time ? of(kind, time) : null;
                 case TIME_OF_DAY -> clock(CLOCK.matcher(text)) instanceof TimeValue time ? time
                         : (TimeValue) LogicalType.TIME_TEXT.meant(text, null);
-                case DURATION -> of(kind, Duration.parse(text.contains("P") ? text : "PT" + text));
+                // SQL prints an interval as hours, minutes and seconds.
+                case DURATION -> of(kind, clock(CLOCK.matcher(text)) instanceof TimeValue span ? span.duration()
+                        : Duration.parse(text.contains("P") ? text : "PT" + text));
             };
         } catch (DateTimeException _) {
             return null;

@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 final class TimeQuestions {
     /// In a form, `{date}` stands for an expression of that type. `A<>B` is PostgreSQL's spelling and DuckDB's.
     private static final Map<String, List<String>> FORMS = Map.of(
-            "date", List.of("({date} + {days})", "({days} + {date})", "({date} - {days})", "({stamp})::date",
-                    "coalesce({date}, {date})", "greatest({date}, {date})", "least({date}, '2026-02-10')",
+            "date", List.of("({date} + ({days})::int)", "(({days})::int + {date})", "({date} - ({days})::int)",
+                    "({stamp})::date", "coalesce({date}, {date})", "greatest({date}, {date})",
+                    "least({date}, '2026-02-10')",
                     "nullif({date}, {date})", "case when {test} then {date} else {date} end"),
             "stamp", List.of("({stamp} + {span})", "({stamp} - {span})", "({date} + {span})", "({date} + {clock})",
                     "date_trunc('month', {stamp})", "date_trunc('week', {date})", "date_trunc('hour', {stamp})",
