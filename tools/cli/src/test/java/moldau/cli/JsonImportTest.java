@@ -151,6 +151,21 @@ class JsonImportTest extends CommandsOnNode {
     }
 
     @Test
+    void cellsHaveTheTypesThatConnectsSchemasMean() throws IOException {
+        register("changes-value", "change.avsc", """
+                {"type":"record","name":"Change","fields":[
+                 {"name":"at","type":{"type":"long","connect.name":"org.apache.kafka.connect.data.Timestamp"}},
+                 {"name":"sum","type":{"type":"bytes","connect.name":"org.apache.kafka.connect.data.Decimal",
+                  "connect.parameters":{"scale":"2"}}}, {"name":"next","type":["null","Change"]}]}""");
+        fill("changes", "at,sum,next\n2026-03-04 10:00,1250,\"{\"\"at\"\":0,\"\"sum\"\":1}\"\n", "--csv", "--encode");
+
+        assertSays(Exit.FAILED, "looks like seconds",
+                say("at,sum\n1772618400,1", "produce", "changes", "--csv", "--encode"));
+        assertEquals("at,sum,next.sum\n2026-03-04T10:00:00Z,1250.00,1.00\n",
+                read("changes", "-o", "csv", "--columns", "at,sum,next.sum"));
+    }
+
+    @Test
     void secondsAreNotTakenForMillisecondsInSilence() {
         fill("stamped", "");
 

@@ -2,12 +2,13 @@ package moldau.records.csv;
 
 import java.math.BigDecimal;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.records.format.FieldType;
-import moldau.records.format.FieldType.Kind;
+import moldau.records.format.ValueType;
 import moldau.records.input.InputProblems;
 import moldau.records.json.PlainJson;
 import moldau.records.value.NumberText;
@@ -15,6 +16,9 @@ import moldau.records.value.NumberText;
 /// One column. It first sees all its cells, then settles on one type for them, and then converts them. So `10115` is a
 /// text in a column that also has `01067`, wherever in the file that is.
 final class CsvColumn {
+    static final FieldType UNDECLARED = new FieldType(ValueType.Simple.UNKNOWN, false, false);
+    static final FieldType TEXT = new FieldType(ValueType.Simple.TEXT, false, false);
+
     /// What spreadsheets and databases write for a missing number.
     private static final Set<String> MISSING = Set.of("null", "NULL", "\\N", "NA", "N/A", "n/a", "#N/A", "NaN", "-");
     /// A sign or leading zeros, which are harmless where a schema asks for a number.
@@ -28,10 +32,14 @@ final class CsvColumn {
     private static final Pattern GRADE = Pattern.compile("[1-6]-?");
     private static final Pattern BARE_EXPONENT = Pattern.compile("-?\\de\\d{2,3}");
 
+    /// How cells are parsed. With `ANY`, they decide that themselves.
+    enum Kind { TEXT, NUMBER, BOOLEAN, STRUCTURE, ANY }
+
     private record Cell(long line, String text) {}
 
     final String name;
     private final FieldType declared;
+    private final Kind declaredKind;
     private long numbers;
     private long booleans;
     private long texts;
@@ -54,20 +62,32 @@ final class CsvColumn {
     private Kind kind;
     private Notation notation = Notation.POINT;
 
-    /// @param declared the type that a schema or the user declares; [Kind#ANY] to infer it from the cells
+    /// @param declared by a schema or the user; with an unknown type, the cells decide
     CsvColumn(String name, FieldType declared) {
         this.name = name;
         this.declared = declared;
+        List<Kind> kinds = declared.type().branches().stream().map(CsvColumn::kindOf).distinct().toList();
+        this.declaredKind = kinds.size() == 1 ? kinds.getFirst() : Kind.ANY;
+    }
+
+    private static Kind kindOf(ValueType type) {
+        return switch (type) {
+            case ValueType.Simple.TEXT, ValueType.Simple.BYTES -> Kind.TEXT;
+            case ValueType.Simple.BOOLEAN -> Kind.BOOLEAN;
+            case ValueType.Struct _, ValueType.ListOf _, ValueType.MapOf _ -> Kind.STRUCTURE;
+            // A time is given as a text or as a number.
+            default -> type.isNumber() ? Kind.NUMBER : Kind.ANY;
+        };
     }
 
     Kind declaredKind() {
-        return declared.kind();
+        return declaredKind;
     }
 
     void see(long line, String text) {
-        if (declared.kind() != Kind.ANY && declared.kind() != Kind.NUMBER) return;
+        if (declaredKind != Kind.ANY && declaredKind != Kind.NUMBER) return;
         // Further cells cannot change that such a column is text.
-        if (declared.kind() == Kind.ANY && texts > 1 && numbers == 0) return;
+        if (declaredKind == Kind.ANY && texts > 1 && numbers == 0) return;
         String cell = plain(text);
         if (cell.isEmpty() || MISSING.contains(cell)) return;
         if (NumberText.notFinite(cell) != null || isBareExponent(cell)) {
@@ -96,7 +116,7 @@ final class CsvColumn {
         if (FULL_WIDTH.matcher(cell).lookingAt()) cell = Normalizer.normalize(cell, Normalizer.Form.NFKC);
         Matcher negative = BOOKED_NEGATIVE.matcher(cell);
         if (negative.matches()) cell = "-" + negative.group(negative.group(1) == null ? 2 : 1);
-        return declared.kind() == Kind.NUMBER ? PADDING.matcher(cell).replaceFirst("") : cell;
+        return declaredKind == Kind.NUMBER ? PADDING.matcher(cell).replaceFirst("") : cell;
     }
 
     /// Such a cell is a number as polars writes it, or an id.
@@ -110,7 +130,7 @@ final class CsvColumn {
 
     private boolean isNumeric() {
         boolean onlyLooksNumeric = hasOnlyAddresses || hasOnlyGrades && hasTrailingMinus || groups.areCodes();
-        return declared.kind() == Kind.NUMBER || hasOrdinaryNumber && booleans + texts == 0 && !onlyLooksNumeric;
+        return declaredKind == Kind.NUMBER || hasOrdinaryNumber && booleans + texts == 0 && !onlyLooksNumeric;
     }
 
     /// The type that [#settle] has chosen, in words.
@@ -141,14 +161,14 @@ final class CsvColumn {
     /// @param isPointDecimal whether `1.234` may be read as a fraction without other evidence
     /// @param notice is told why a mostly numeric column is text
     void settle(Notation given, boolean isPointDecimal, Consumer<String> notice) {
-        kind = declared.kind() != Kind.ANY ? declared.kind() : isNumeric() ? Kind.NUMBER
+        kind = declaredKind != Kind.ANY ? declaredKind : isNumeric() ? Kind.NUMBER
                 : booleans > 0 && numbers + texts == 0 && !hasNumberOrWord ? Kind.BOOLEAN : Kind.TEXT;
         if (kind == Kind.TEXT && texts > 0 && numbers >= texts && !firstText.text.matches("\\+?\\d+")) {
             notice.accept("column " + InputProblems.quoted(name) + " is read as text, because line " + firstText.line
                     + " has " + InputProblems.quoted(firstText.text));
         }
         if (kind != Kind.NUMBER) return;
-        if (given == null && declared.kind() == Kind.ANY && groups.areUnclear()) {
+        if (given == null && declaredKind == Kind.ANY && groups.areUnclear()) {
             throw InputProblems.at(firstGrouped.line, InputProblems.quoted(firstGrouped.text) + " in column "
                             + InputProblems.quoted(name) + " may be an amount, or a code such as a phone number")
                     .hint("for amounts", "--decimal point or --decimal comma")
@@ -170,7 +190,8 @@ final class CsvColumn {
 
     /// pandas writes the integers of a column with empty cells as `1.0`.
     Object asDeclared(Object value) {
-        if (!declared.isWhole() || !(value instanceof BigDecimal number) || number.scale() == 0) return value;
+        boolean isWhole = declared.type() == ValueType.Simple.INT32 || declared.type() == ValueType.Simple.INT64;
+        if (!isWhole || !(value instanceof BigDecimal number) || number.scale() == 0) return value;
         return number.stripTrailingZeros().scale() <= 0 ? number.setScale(0) : number;
     }
 
@@ -181,6 +202,9 @@ final class CsvColumn {
 
     /// The cell as [PlainJson] represents values; null if it is empty.
     Object value(long line, String text) {
+        // A record that contains itself, and Protobuf's `Struct`, have no type.
+        boolean isOpen = declared != UNDECLARED && declared.type() == ValueType.Simple.UNKNOWN;
+        if (isOpen && ExportedCell.structure(text) instanceof Object structure) return structure;
         if (kind == Kind.TEXT) {
             return text.isEmpty() && (!declared.isRequired() || declared.isNullable()) ? null : text;
         }

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import moldau.base.Printable;
 import moldau.base.Utf8Text;
 import moldau.client.Event;
+import moldau.records.csv.CsvColumn.Kind;
 import moldau.records.format.FieldType;
-import moldau.records.format.FieldType.Kind;
 import moldau.records.input.InputProblems;
 import moldau.records.input.InputRecord;
 import moldau.records.value.ExportedBytes;
@@ -33,8 +33,6 @@ import moldau.wire.batch.Header;
 /// restored, and each of its cells shows its own type.
 public final class CsvFile {
     private static final Pattern PARTITION = Pattern.compile("\\d{1,9}");
-    private static final FieldType UNDECLARED = new FieldType(Kind.ANY, false);
-    private static final FieldType TEXT = new FieldType(Kind.TEXT, false);
     private static final List<String> NOT_FIELDS =
             List.of(CsvColumns.TIMESTAMP, CsvColumns.PARTITION, CsvColumns.OFFSET, CsvColumns.KEY, CsvColumns.VALUE);
 
@@ -91,7 +89,8 @@ public final class CsvFile {
                 throw InputProblems.of("two columns stand for the field " + InputProblems.quoted(field));
             }
             boolean isText = texts.contains(columns.size()) || !isField(each);
-            columns.add(new CsvColumn(field, isText ? TEXT : schema.getOrDefault(field, UNDECLARED)));
+            FieldType declared = isText ? CsvColumn.TEXT : schema.getOrDefault(field, CsvColumn.UNDECLARED);
+            columns.add(new CsvColumn(field, declared));
             exported.add(new ExportedColumn());
         }
     }

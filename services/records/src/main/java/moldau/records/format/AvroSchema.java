@@ -9,7 +9,6 @@ import java.util.SequencedMap;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
-import org.apache.avro.LogicalTypes;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
@@ -138,39 +137,8 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public Map<String, FieldType> fields(String message) {
-        var fields = new LinkedHashMap<String, FieldType>();
-        if (schema.getType() != Schema.Type.RECORD) return fields;
-        for (Schema.Field each : schema.getFields()) {
-            boolean isRequired = !each.hasDefaultValue() && !each.schema().isNullable();
-            fields.put(each.name(), new FieldType(kind(each.schema()), isRequired));
-        }
-        return fields;
-    }
-
-    @Override
     public Declaration declaration(String message) {
         return new AvroTypes().declaration(schema);
-    }
-
-    private static FieldType.Kind kind(Schema type) {
-        if (type.getLogicalType() instanceof LogicalTypes.Decimal) return FieldType.Kind.NUMBER;
-        if (AvroTypes.logicalType(type) != null && type.getType() != Schema.Type.STRING && !type.isUnion()) {
-            return FieldType.Kind.ANY;
-        }
-        return switch (type.getType()) {
-            // A time is given as a text or as a number.
-            case INT, LONG -> type.getLogicalType() == null ? FieldType.Kind.NUMBER : FieldType.Kind.ANY;
-            case FLOAT, DOUBLE -> FieldType.Kind.NUMBER;
-            case BOOLEAN -> FieldType.Kind.BOOLEAN;
-            case RECORD, ARRAY, MAP -> FieldType.Kind.STRUCTURE;
-            case UNION -> {
-                List<FieldType.Kind> kinds = type.getTypes().stream().filter(each -> !each.isNullable())
-                        .map(AvroSchema::kind).distinct().toList();
-                yield kinds.size() == 1 ? kinds.getFirst() : FieldType.Kind.ANY;
-            }
-            default -> FieldType.Kind.TEXT;
-        };
     }
 
     @Override

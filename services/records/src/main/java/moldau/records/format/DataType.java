@@ -67,6 +67,12 @@ public sealed interface DataType {
             return type.stored(meant, this) instanceof Object stored ? stored : given;
         }
 
+        /// The timestamp whose units this counts; otherwise this type itself.
+        public DataType asTimestamp() {
+            if (!type.isCount() || type.kind() != LogicalType.Kind.TIMESTAMP) return this;
+            return new Time(Time.Kind.valueOf(type.timeType().kind().name()), type.timeType().digits());
+        }
+
         public boolean isDecimal() {
             return type.kind() == LogicalType.Kind.DECIMAL;
         }

@@ -174,7 +174,7 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public Map<String, FieldType> fields(String message) {
-        return JsonSchemaFields.of(documents.root());
+        return JsonSchemaFields.refined(ParsedSchema.super.fields(message), documents.root());
     }
 
     @Override

@@ -2,9 +2,7 @@ package moldau.records.format;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,20 +10,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import moldau.records.format.DataType.Simple;
-import moldau.records.format.FieldType.Kind;
 
-/// The outermost fields of a JSON Schema, with the types that [JsonSchemaTypes] gives them in SQL.
+/// What a JSON Schema says beyond the types of its outermost fields: which may be missing, null, or any object.
 final class JsonSchemaFields {
     private JsonSchemaFields() {}
 
     /// @param root whose references [JsonDocuments] has followed
-    static Map<String, FieldType> of(Object root) {
-        var fields = new LinkedHashMap<String, FieldType>();
-        DataType whole = new JsonSchemaTypes().declaration(root).type();
-        if (!(whole.spelled() instanceof DataType.Fields object)) return fields;
+    static Map<String, FieldType> refined(Map<String, FieldType> fields, Object root) {
         List<JsonKeywords> parts = reached(List.of(root), JsonKeywords::parts);
         List<JsonKeywords> branches = reached(List.of(root), JsonSchemaFields::alternatives);
-        object.types().forEach((name, type) -> {
+        fields.replaceAll((name, field) -> {
             List<Object> properties =
                     branches.stream().map(each -> (Object) each.map("properties").get(name)).filter(Objects::nonNull)
                             .toList();
@@ -33,8 +27,13 @@ final class JsonSchemaFields {
                     .filter(each -> each.all().containsKey("type") || each.values() != null)
                     .flatMap(each -> each.types().stream()).collect(Collectors.toSet());
             boolean isRequired = parts.stream().anyMatch(each -> each.list("required").contains(name));
-            fields.put(name, new FieldType(kind(type, named.contains("object")), isRequired, named.contains("null"),
-                    type == Simple.INT64 || type == Simple.INT32));
+            ValueType type = field.type();
+            // A type does not show an object that declares no properties.
+            if (named.contains("object") && type instanceof ValueType.Simple) {
+                var open = new ValueType.MapOf(ValueType.Simple.UNKNOWN);
+                type = type == ValueType.Simple.UNKNOWN ? open : new ValueType.Mixed(List.of(type, open));
+            }
+            return new FieldType(type, isRequired, named.contains("null"));
         });
         return fields;
     }
@@ -55,23 +54,5 @@ final class JsonSchemaFields {
             for (Object each : next.apply(reached.get(i))) if (seen.add(each)) reached.add(JsonKeywords.of(each));
         }
         return reached;
-    }
-
-    /// @param mayBeObject the type does not show an object that declares no properties
-    private static Kind kind(DataType type, boolean mayBeObject) {
-        var kinds = EnumSet.noneOf(Kind.class);
-        if (mayBeObject) kinds.add(Kind.STRUCTURE);
-        if (type != Simple.ANY) type.branches().forEach(each -> kinds.add(kind(each)));
-        return kinds.size() == 1 ? kinds.iterator().next() : Kind.ANY;
-    }
-
-    private static Kind kind(DataType type) {
-        if (type instanceof DataType.Logical logical) {
-            return logical.spelled() == Simple.TEXT || logical.spelled() == Simple.DOUBLE ? kind(logical.spelled())
-                    : Kind.ANY;
-        }
-        if (type.isNumber()) return Kind.NUMBER;
-        if (type == Simple.BOOLEAN) return Kind.BOOLEAN;
-        return type instanceof Simple || type instanceof DataType.Time ? Kind.TEXT : Kind.STRUCTURE;
     }
 }

@@ -1,6 +1,7 @@
 package moldau.records.format;
 
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.records.json.MemoryMeter;
@@ -59,7 +60,16 @@ public interface ParsedSchema {
     ///
     /// @param message of Protobuf; null for the first
     default Map<String, FieldType> fields(String message) {
-        return Map.of();
+        var fields = new LinkedHashMap<String, FieldType>();
+        if (type(message) instanceof DataType.Fields declared) {
+            ValueType meant = ValuePlan.of(this, null, message).type();
+            for (String name : declared.types().keySet()) {
+                Declaration field = declared.declaration(name);
+                boolean isRequired = field.isRequired() && field.defaultValue() == Declaration.NO_DEFAULT;
+                fields.put(name, new FieldType(meant.field(name), isRequired, false));
+            }
+        }
+        return fields;
     }
 
     /// Returns the name of the Protobuf message in a payload, or null for other formats.

@@ -3,7 +3,6 @@ package moldau.records.format;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -118,17 +117,6 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public Map<String, FieldType> fields(String name) {
-        Descriptor type = messageOrFirst(name);
-        var fields = new LinkedHashMap<String, FieldType>();
-        if (type == null) return fields;
-        for (FieldDescriptor each : type.getFields()) {
-            fields.put(each.getName(), new FieldType(kind(each), each.isRequired()));
-        }
-        return fields;
-    }
-
-    @Override
     public Declaration declaration(String name) {
         Descriptor message = messageOrFirst(name);
         return message == null ? Declaration.OPEN : Declaration.of(new ProtoTypes(resolved).of(message));
@@ -136,26 +124,6 @@ final class ProtobufSchema implements ParsedSchema {
 
     private Descriptor messageOrFirst(String name) {
         return name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
-    }
-
-    private static FieldType.Kind kind(FieldDescriptor field) {
-        if (field.isRepeated()) return FieldType.Kind.STRUCTURE;
-        return switch (field.getJavaType()) {
-            case INT, LONG, FLOAT, DOUBLE -> FieldType.Kind.NUMBER;
-            case BOOLEAN -> FieldType.Kind.BOOLEAN;
-            case MESSAGE -> kind(field.getMessageType().getFullName());
-            default -> FieldType.Kind.TEXT;
-        };
-    }
-
-    /// Google's own messages, such as Timestamp, are single values in JSON. Only those of 64-bit numbers do not show
-    /// their type there, because they have quotes.
-    private static FieldType.Kind kind(String message) {
-        return switch (message) {
-            case "google.protobuf.Int64Value", "google.protobuf.UInt64Value" -> FieldType.Kind.NUMBER;
-            default -> message.startsWith("google.protobuf.") || LogicalType.named(message) != null
-                    ? FieldType.Kind.ANY : FieldType.Kind.STRUCTURE;
-        };
     }
 
     @Override

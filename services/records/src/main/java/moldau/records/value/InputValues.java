@@ -49,14 +49,15 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
         return checked(value, type, "", format);
     }
 
-    private Object checked(Object value, DataType type, String path, SchemaType format) {
-        if (type == DataType.Simple.ANY) return value;
+    private Object checked(Object value, DataType declared, String path, SchemaType format) {
+        if (declared == DataType.Simple.ANY) return value;
+        DataType type = declared.logical() == null ? declared : declared.logical().asTimestamp();
         if (value instanceof Map<?, ?> map) return fields(map, type, path, format);
         if (value instanceof List<?> list) {
             return list.stream().map(each -> checked(each, type.element(), path + ".*", format)).toList();
         }
         if (value instanceof String text && !type.branches().contains(DataType.Simple.TEXT)) {
-            return spelled(text, type, path, format == SchemaType.JSON);
+            return spelled(text, type, path, format == SchemaType.JSON && type == declared);
         }
         if (value instanceof BigDecimal number && type.branches().stream().noneMatch(DataType::isNumber)) {
             for (DataType each : type.branches()) {
