@@ -179,7 +179,8 @@ public final class CsvFile {
         return switch (columns.get(index).declaredKind()) {
             case ANY -> true;
             case TEXT -> cell.isEmpty() && isQuotedAsText(row, index);
-            case NUMBER -> ExportedCell.isNumber(cell) && !isQuotedAsText(row, index);
+            // Some schemas store a decimal as an object.
+            case NUMBER -> ExportedCell.isNumber(cell) ? !isQuotedAsText(row, index) : ExportedCell.isStructure(cell);
             case BOOLEAN, STRUCTURE -> false;
         };
     }
