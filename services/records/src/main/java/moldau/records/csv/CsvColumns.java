@@ -121,7 +121,13 @@ public final class CsvColumns {
         // A row whose cells a program may save as empty could not be imported again.
         Collection<Object> values = record.object().values();
         return !record.isMoreThanItsFields() && !values.stream().allMatch(CsvCells::looksMissing)
-                && values.stream().allMatch(each -> isPlain && each instanceof Double || ExportedCell.keeps(each));
+                && record.names().stream().allMatch(each -> isKeptByItsCell(record, each));
+    }
+
+    /// NaN and the infinities come back as numbers only if a schema or the column `_nonfinite` says so.
+    private boolean isKeptByItsCell(RecordFields record, String name) {
+        Object field = record.object().get(name);
+        return field instanceof Double ? isPlain || columns.get(name).isDeclaredIn(record) : ExportedCell.keeps(field);
     }
 
     /// The first column that this record needs and the header lacks. It is null if there is none, and always if the
