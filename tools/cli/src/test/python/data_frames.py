@@ -24,7 +24,7 @@ TIMES = ['instant', 'local', 'date']
 EARLIER_KEYS = [f'earlier-{n}' for n in range(30)]
 NOTICES = {'apostrophes': 'got an apostrophe', 'doubtful texts': 'guesses types may change',
            'integers with gaps': 'turns into floats', 'long numbers': 'rounds if it reads',
-           'keys that move': 'goes to another partition', 'mixed columns': 'has both texts'}
+           'mixed columns': 'has both texts'}
 
 step, brokers, registry_url = sys.argv[1:4]
 directory, first_seed, count = pathlib.Path(sys.argv[4]), int(sys.argv[5]), int(sys.argv[6])
@@ -133,9 +133,10 @@ def differences(table: Table, topic: str, records: dict[str, list[Message]]) -> 
     return found
 
 
-def is_named(table: Table, column: str, exported: str, imported: str) -> bool:
+def is_named(table: Table, column: str, exported: str) -> bool:
     if column == '_partition':
-        return not table.has_earlier_keys and NOTICES['keys that move'] in imported
+        # A topic without keys adopts the exported one's hash, unless the rows are so few that they may fit by chance.
+        return not table.has_earlier_keys and table.partitions ** len(table.rows) < 1000
     # An apostrophe must come off again, so that notice excuses nothing.
     warnings = [line for line in exported.splitlines() if NOTICES['apostrophes'] not in line]
     if table.is_tame:
@@ -158,7 +159,7 @@ def compare() -> None:
                 tally['changed' if found.keys() - {'_partition'} else 'equal'] += 1
             tally.update(f'notice: {name}' for name, words in NOTICES.items() if words in exported + imported)
             faults += [f'{topic} ({table.format}), {column}: {example}' for column, example in found.items()
-                       if not is_named(table, column, exported, imported)]
+                       if not is_named(table, column, exported)]
     print(*(f'{name}: {number}' for name, number in sorted(tally.items())), sep='\n')
     assert not faults, '\n'.join(['differences that no notice names:'] + faults)
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// pandas and polars judge exports and imports. confluent-kafka writes random tables, and each goes through an export,
-/// one of the two, and an import. Every value and every key's partition has to be equal, or named in a notice.
+/// one of the two, and an import. Every value has to be equal, or named in a notice. A key keeps its partition,
+/// unless neither the rows nor their new topic can show a hash.
 ///
 /// `-Dtables.seed` and `-Dtables.count` choose the tables. A table's name has its seed.
 @Tag("long")

@@ -1,5 +1,6 @@
 package moldau.records.csv;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.records.json.NotFinite;
 import moldau.records.value.ExportedBytes;
 import moldau.records.value.FieldPath;
 import moldau.records.value.RecordFields;
@@ -105,7 +107,7 @@ public final class CsvColumns {
         } else {
             cells.put(VALUE, wholeValue(record.evolvedValue()));
         }
-        List<?> headers = ExportedBytes.ofHeaders(record.record().headers());
+        List<?> headers = ExportedBytes.ofHeaders(record.stored().headers());
         if (headers != null) cells.put(HEADERS, headers);
         return cells;
     }
@@ -118,10 +120,18 @@ public final class CsvColumns {
         for (String each : record.names()) {
             if (RESERVED.contains(each) || !columns.containsKey(each)) return false;
         }
+        if (hasBareNaN(record.stored().value())) return false;
         // A row whose cells a program may save as empty could not be imported again.
         Collection<Object> values = record.object().values();
         return !record.isMoreThanItsFields() && !values.stream().allMatch(CsvCells::looksMissing)
                 && record.names().stream().allMatch(each -> isKeptByItsCell(record, each));
+    }
+
+    /// Without a schema, such a field is read as null. A value with a schema begins with a zero byte.
+    private static boolean hasBareNaN(byte[] value) {
+        if (value == null || value.length == 0 || value[0] == 0) return false;
+        var text = new String(value, StandardCharsets.ISO_8859_1);
+        return text.contains("NaN") && NotFinite.occursIn(text);
     }
 
     /// NaN and the infinities come back as numbers only if a schema or the column `_nonfinite` says so.
@@ -166,7 +176,7 @@ public final class CsvColumns {
     }
 
     private Object cell(RecordFields record, String name, FieldPath path) {
-        if (name.equals(HEADERS)) return ExportedBytes.ofHeaders(record.record().headers());
+        if (name.equals(HEADERS)) return ExportedBytes.ofHeaders(record.stored().headers());
         // An import recognizes an export by its offsets, and only then looks for the marks of tombstones.
         boolean isMarked = name.equals(VALUE) && record.stored().value() == null && columns.containsKey(OFFSET);
         if (isMarked) return wholeValue(null);
