@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import moldau.records.format.DataType.Simple;
 
 /// What a JSON Schema says beyond the types of its outermost fields: which may be missing, null, or any object.
 final class JsonSchemaFields {
