@@ -151,7 +151,10 @@ class SchemaMeaningTest extends CommandsOnNode {
 
         assertOnlySecondMatches("g", "d = '2026-03-01'", "t > '09:30'", "took > '9.5s'", "n > 1.5");
         fill("g-again", sql("from g"), "--csv", "--schema", "g-value");
-        assertEquals(read("g", "--decode"), read("g-again", "--decode"));
+        assertEquals("""
+                {"d":"2025-12-31","t":"09:00:00","took":"PT9S","n":1.5}
+                {"d":"2026-03-01","t":"10:00:00","took":"PT10S","n":2.0}
+                """, read("g-again", "--decode"));
     }
 
     @Test

@@ -250,12 +250,19 @@ public enum LogicalType {
     /// The inverse of [#meant], as JSON. Returns null if this type cannot hold the value, or holds a text as it is.
     Object stored(Object meant, DataType.Logical declared) {
         if (meant instanceof BigDecimal number && kind == Kind.DECIMAL) return stored(number, declared);
-        if (!(meant instanceof TimeValue time) || time.isInfinite()) return null;
+        if (!(meant instanceof TimeValue time)) return null;
+        if (time.isInfinite()) return isCount() ? BigDecimal.valueOf(infiniteCount(time.seconds() > 0)) : null;
         if (this == DURATION_TEXT) {
             return BigDecimal.valueOf(time.seconds()).add(BigDecimal.valueOf(time.nanos(), 9))
                     .setScale(time.type().digits()).toPlainString() + "s";
         }
         return isCount() && time.nanos() % unitNanos != 0 ? null : spell(time.duration());
+    }
+
+    /// What Debezium writes in a change. The date `-infinity` overflows to the day after that of `infinity`.
+    private long infiniteCount(boolean isPositive) {
+        if (kind == Kind.DATE) return INFINITE_DAYS.getFirst() + (isPositive ? 0 : 1);
+        return isPositive ? INFINITE_COUNT : -9_223_372_036_832_400_000L;
     }
 
     private Object stored(BigDecimal given, DataType.Logical declared) {
