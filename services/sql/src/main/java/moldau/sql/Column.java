@@ -34,12 +34,13 @@ record Column(String name, SqlType type, String field, Own own) {
 
         /// @param choice of `--key-as` or `--value-as`; null if the user has made none
         Column readAs(ReadAs choice) {
-            return new Column(column, switch (choice) {
+            SqlType chosen = switch (choice) {
                 case INTEGER -> Simple.BIGINT;
                 case UUID -> Simple.UUID;
                 case JSON -> Simple.JSON;
                 case null, default -> type;
-            }, null, this);
+            };
+            return new Column(column, chosen, null, this);
         }
     }
 }

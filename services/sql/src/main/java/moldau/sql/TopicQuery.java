@@ -126,7 +126,7 @@ public final class TopicQuery implements AutoCloseable {
         if (isForParquet) parquet.writeTable(QueryResult.TABLE, rowBytes());
     }
 
-    /// Only the run shows which fields have NaN. They are first looked at together, because most queries only show them.
+    /// Only the run shows which fields have NaN. They are first tried together, because most queries only show them.
     private void checkNaN() throws SQLException {
         List<SqlType> fields = tables.stream().flatMap(each -> each.withNaN().stream()).toList();
         if (fields.isEmpty() || !Refusals.computesWithNaN(planMarking(fields::contains))) return;

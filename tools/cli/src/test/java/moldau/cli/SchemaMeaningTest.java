@@ -102,14 +102,8 @@ class SchemaMeaningTest extends CommandsOnNode {
         fill("calls", "{\"began\":1000,\"took\":60000000}", "--encode");
 
         assertEquals("['00:00:31',60000000]", cells("select (began + took / 2)::time, epoch_us(took) from calls"));
-    }
-
-    @Test
-    void theResultOfAQueryCanBeImportedAgain() {
-        fill("cdc-again", sql("from cdc"), "--csv", "--schema", "cdc-value");
-
-        String query = "select * exclude (_timestamp) from ";
-        assertEquals(cells(query + "cdc"), cells(query + "\"cdc-again\""));
+        fill("calls-again", sql("from calls"), "--csv", "--schema", "calls-value");
+        assertEquals(read("calls", "--decode"), read("calls-again", "--decode"));
     }
 
     @Test
