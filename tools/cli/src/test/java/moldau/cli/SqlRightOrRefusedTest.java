@@ -103,6 +103,7 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
                 select round(median(p), 9), round(quantile_cont(p, 0.25), 9) from money => [0.15,0.125]
                 select median(_offset), median(date '2026-01-01')::date from money => [0.5,'2026-01-01']
                 select if(p > 0.1, p * 1.19, p) from money => [0.100][0.238]
+                select max from (summarize money) where column_name = 'p' => ['0.2']
                 select median(p) filter (p > 0) from money => refused: NAME::double
                 select greatest(sum(p), 0.35) from money => refused: would round""");
     }
@@ -139,6 +140,7 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
         fill("endless", joined(10_001, ",", i -> "\"u" + i + "\":1").transform(it -> "{" + it + "}"));
 
         assertEquals("[1204]", cells("select count(*) from (describe wide)"));
+        assertTrue(sql("from wide").contains(",q1198,q1199\n"));
         assertEquals("[400]", cells("select " + joined(400, "+", i -> "q" + i) + " as score from wide"));
         assertAnswers("from endless => refused: M-2085\nselect u10000 from endless => [1]");
     }
