@@ -110,11 +110,7 @@ final class RowMaker implements RecordReader {
 
     private static String headers(List<Header> headers) {
         var byName = new LinkedHashMap<String, Object>();
-        for (Header each : headers) {
-            byte[] bytes = each.value() == null ? null : new byte[each.value().remaining()];
-            if (bytes != null) each.value().get(each.value().position(), bytes);
-            byName.put(each.key(), bytes == null ? null : ByteText.shown(bytes));
-        }
+        for (Header each : headers) byName.put(each.key(), ByteText.shown(each.valueBytes()));
         return PlainJson.write(byName);
     }
 }

@@ -19,4 +19,9 @@ public record Header(String key, ByteBuffer value) {
     public static Header of(String key, String value) {
         return of(key, value.getBytes(StandardCharsets.UTF_8));
     }
+
+    /// @return a copy of the value's bytes, null if absent
+    public byte[] valueBytes() {
+        return Record.bytes(value);
+    }
 }

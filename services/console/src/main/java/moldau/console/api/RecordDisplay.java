@@ -1,7 +1,6 @@
 package moldau.console.api;
 
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -85,7 +84,7 @@ final class RecordDisplay {
         for (Header each : record.headers()) {
             json.writeStartObject();
             json.writeStringProperty("name", each.key());
-            bytes(json, "value", copied(each.value()), null);
+            bytes(json, "value", each.valueBytes(), null);
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -99,13 +98,6 @@ final class RecordDisplay {
             case Decoded.Undecodable it -> PlainJson.object("why", it.why());
             case Decoded.Unanswered it -> PlainJson.object("why", it.why().getMessage());
         });
-    }
-
-    private static byte[] copied(ByteBuffer value) {
-        if (value == null) return null;
-        byte[] bytes = new byte[value.remaining()];
-        value.duplicate().get(bytes);
-        return bytes;
     }
 
     private static int length(byte[] bytes) {

@@ -1,6 +1,5 @@
 package moldau.records.value;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -51,15 +50,8 @@ public final class ExportedBytes {
     public static List<Map<String, Object>> ofHeaders(List<Header> headers) {
         List<Map<String, Object>> all = headers.stream()
                 .filter(each -> !SchemaMark.KEY.isNamedBy(each) && !SchemaMark.VALUE.isNamedBy(each))
-                .map(each -> PlainJson.object("key", each.key(), "value", of(copy(each.value())))).toList();
+                .map(each -> PlainJson.object("key", each.key(), "value", of(each.valueBytes()))).toList();
         return all.isEmpty() ? null : all;
-    }
-
-    static byte[] copy(ByteBuffer value) {
-        if (value == null) return null;
-        var bytes = new byte[value.remaining()];
-        value.duplicate().get(bytes);
-        return bytes;
     }
 
     /// Parses exported headers, or the object in which `moldau sql` shows headers.

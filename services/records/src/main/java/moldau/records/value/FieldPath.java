@@ -198,7 +198,7 @@ public final class FieldPath {
     public Object exportedIn(RecordFields fields) {
         if (part == Part.HEADER) {
             return fields.stored().headers().stream().filter(each -> each.key().equals(inner)).findFirst()
-                    .map(each -> each.value() == null ? "" : ExportedBytes.of(ExportedBytes.copy(each.value())))
+                    .map(each -> each.value() == null ? "" : ExportedBytes.of(each.valueBytes()))
                     .orElse(null);
         }
         if (inner != null && part == Part.VALUE && fields.doubtAbout(outermost) instanceof String doubt) {

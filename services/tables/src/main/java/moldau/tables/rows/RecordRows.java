@@ -306,10 +306,8 @@ public final class RecordRows {
         out.put(starts.get(RecordColumns.HEADER_KEY));
         out.text(header.key());
         if (header.value() != null) {
-            var value = new byte[header.value().remaining()];
-            header.value().duplicate().get(value);
             out.put(starts.get(RecordColumns.HEADER_VALUE));
-            out.binary(value);
+            out.binary(header.valueBytes());
         }
         out.end(begun, '{', '}');
     }

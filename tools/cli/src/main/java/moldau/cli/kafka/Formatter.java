@@ -108,16 +108,9 @@ final class Formatter {
         for (Header each : record.headers()) {
             if (text.size() > 0) text.writeBytes(headersSeparator);
             text.writeBytes(bytes(each.key() + ":"));
-            text.writeBytes(text(headers, copy(each.value())));
+            text.writeBytes(text(headers, each.valueBytes()));
         }
         return text.toByteArray();
-    }
-
-    private static byte[] copy(ByteBuffer bytes) {
-        if (bytes == null) return null;
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(bytes.position(), copy);
-        return copy;
     }
 
     private byte[] text(Kind kind, byte[] bytes) {

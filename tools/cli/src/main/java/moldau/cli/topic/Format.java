@@ -1,7 +1,6 @@
 package moldau.cli.topic;
 
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -119,7 +118,7 @@ final class Format {
         String comma = "";
         for (Header each : headers) {
             out.print(comma + each.key() + "=");
-            bytes(out, copy(each.value()), how);
+            bytes(out, each.valueBytes(), how);
             comma = ",";
         }
     }
@@ -139,14 +138,6 @@ final class Format {
             case "json" -> out.print(PlainJson.write(new String(bytes, StandardCharsets.UTF_8)));
             default -> out.write(bytes, 0, bytes.length);
         }
-    }
-
-    /// @return null for none
-    static byte[] copy(ByteBuffer bytes) {
-        if (bytes == null) return null;
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(bytes.position(), copy);
-        return copy;
     }
 
     /// As text if it is UTF-8.

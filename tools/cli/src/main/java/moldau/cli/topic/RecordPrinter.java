@@ -127,7 +127,7 @@ final class RecordPrinter implements RecordSink {
             var headers = new ArrayList<JsonObject>();
             for (Header each : record.headers()) {
                 JsonObject header = new JsonObject().with("key", each.key());
-                JsonEvents.put(header, "value", Format.copy(each.value()));
+                JsonEvents.put(header, "value", each.valueBytes());
                 headers.add(header);
             }
             json.with("headers", headers);
