@@ -3,7 +3,6 @@ package moldau.sql;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,21 +11,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeValue;
 import moldau.records.format.TypeNames;
+import moldau.records.format.ValueTree;
 import moldau.records.json.PlainJson;
 import moldau.sql.SqlType.Simple;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Spells values as their [SqlType#carrier] takes them. A value fits its type, which [TypeSurvey] has found from the
 /// same records. Thread-safe.
 final class Cells {
-    private static final JsonFactory JSON = new JsonFactory();
-
     /// The fields in which a value was NaN.
     final Set<SqlType> withNaN = ConcurrentHashMap.newKeySet();
 
-    /// @param value as in a [moldau.records.format.ValueTree]
+    /// @param value as in a [ValueTree], which may be changed
     /// @return null, a `Boolean`, a `Long`, a `Double`, or the UTF-8 of a text
     Object of(SqlType type, Object value) {
         if (value == null) return null;
@@ -38,9 +34,9 @@ final class Cells {
         if (value == null) return null;
         return switch (type) {
             case Simple.BOOLEAN, Simple.BIGINT -> value;
-            case Simple.JSON -> json(plain(value));
-            case Simple.VARCHAR -> plain(value);
-            case SqlType.SomeTimes _ -> plain(value);
+            case Simple.JSON -> json(ValueTree.spelled(value));
+            case Simple.VARCHAR -> ValueTree.spelled(value);
+            case SqlType.SomeTimes _ -> ValueTree.spelled(value);
             case SqlType.Real _ -> real(type, (Number) value);
             case SqlType.Decimal _ -> value instanceof TimeValue span ? seconds(span).toPlainString()
                     : value instanceof BigDecimal number ? number.toPlainString() : value.toString();
@@ -85,25 +81,10 @@ final class Cells {
         return text.startsWith("+") ? text.substring(1) : text;
     }
 
-    /// The same value with texts for its bytes and times.
-    private static Object plain(Object value) {
-        return switch (value) {
-            case byte[] bytes -> Base64.getEncoder().encodeToString(bytes);
-            case TimeValue time -> time.toString();
-            case List<?> list -> list.stream().map(Cells::plain).toList();
-            case Map<?, ?> map -> {
-                var fields = new LinkedHashMap<Object, Object>(map);
-                fields.replaceAll((_, each) -> plain(each));
-                yield fields;
-            }
-            case null, default -> value;
-        };
-    }
-
     /// Half of a surrogate pair is left to the encoder of UTF-8, because DuckDB refuses its escape.
     private static String json(Object value) {
         var text = new StringWriter();
-        try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+        try (JsonGenerator out = PlainJson.generator(text)) {
             PlainJson.write(out, value);
         }
         return text.toString();

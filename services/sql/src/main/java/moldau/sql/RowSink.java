@@ -1,16 +1,14 @@
 package moldau.sql;
 
-import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import moldau.records.format.TimeValue;
+import moldau.records.format.BoxingSink;
 import moldau.records.format.TypeNames;
-import moldau.records.format.ValueSink;
 import moldau.records.format.ValueTree;
 
 /// Puts the fields of a value at their places in a row. A nested field is gathered as a tree. For one thread.
-final class RowSink implements ValueSink {
+final class RowSink implements BoxingSink {
     private static final String NO_OBJECT = "it is not an object with fields";
 
     private final Map<String, Integer> positions = new HashMap<>();
@@ -34,55 +32,11 @@ final class RowSink implements ValueSink {
         return this;
     }
 
-    private void put(Object value) {
-        if (depth > 1) ValueTree.push(value, nested);
+    @Override
+    public void put(Object value) {
+        if (depth > 1) nested.put(value);
         else if (depth == 1) row[position] = value;
         else if (value != null) throw new IllegalArgumentException(NO_OBJECT);
-    }
-
-    @Override
-    public void nothing() {
-        put(null);
-    }
-
-    @Override
-    public void bool(boolean value) {
-        put(value);
-    }
-
-    @Override
-    public void integer(long value) {
-        put(value);
-    }
-
-    @Override
-    public void real(double value) {
-        put(value);
-    }
-
-    @Override
-    public void real(float value) {
-        put(value);
-    }
-
-    @Override
-    public void decimal(BigDecimal value) {
-        put(value);
-    }
-
-    @Override
-    public void text(String value) {
-        put(value);
-    }
-
-    @Override
-    public void bytes(byte[] value) {
-        put(value);
-    }
-
-    @Override
-    public void time(TimeValue.Kind kind, long seconds, int nanos) {
-        put(new TimeValue(kind, seconds, nanos));
     }
 
     private ValueTree enter() {

@@ -14,15 +14,12 @@ import moldau.records.value.RecordDecoder;
 import moldau.replay.DeadLetter;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// How a record is shown: decoded where it can be, as text where it is text, else in hexadecimal.
 final class RecordDisplay {
     /// Longer keys and values are truncated for display, and marked as truncated.
     private static final int BYTES_MAX = 64 << 10;
     private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
-    private static final JsonFactory JSON = new JsonFactory();
 
     private RecordDisplay() {}
 
@@ -32,7 +29,7 @@ final class RecordDisplay {
     /// @param key null if there was nothing to decode, and likewise `value`
     static String json(Received record, boolean isTransactional, Decoded key, Decoded value) {
         var text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+        try (JsonGenerator json = PlainJson.generator(text)) {
             json.writeStartObject();
             if (isTransactional) json.writeBooleanProperty("transactional", true);
             if (DeadLetter.of(record.headers()) != null) json.writeBooleanProperty("deadLetter", true);

@@ -3,7 +3,6 @@ package moldau.records.format;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,16 +32,9 @@ public final class NamedBranch extends AbstractMap<String, Object> {
 
     /// A decoded value without the names of its branches, so that one path finds a field in every branch.
     public static Object unnamed(Object decoded) {
-        return switch (decoded) {
-            case NamedBranch branch -> unnamed(branch.value);
-            case List<?> list -> list.stream().map(NamedBranch::unnamed).toList();
-            case Map<?, ?> map -> {
-                var plain = new LinkedHashMap<Object, Object>(map);
-                plain.replaceAll((_, each) -> unnamed(each));
-                yield plain;
-            }
-            case null, default -> decoded;
-        };
+        var plain = new ValueTree(false);
+        ValueTree.push(decoded, plain);
+        return plain.value();
     }
 
     public static boolean occursIn(Object decoded) {

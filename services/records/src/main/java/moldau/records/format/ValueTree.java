@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 /// The sink for a reader that has to look at a value in another order than it is stored. It builds maps, lists,
 /// [NamedRecord]s and [NamedBranch]es. The leaves are null, `Boolean`, `Long`, `Float`, `Double`, `BigDecimal`,
 /// `String`, `byte[]` and [TimeValue].
-public final class ValueTree implements ValueSink {
+public final class ValueTree implements BoxingSink {
     private final boolean namesBranches;
     /// The unfinished lists and objects, and the names of unfinished branches.
     private final List<Object> open = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class ValueTree implements ValueSink {
     }
 
     /// Returns the tree with times and bytes as the texts that JSON has for them.
-    static Object spelled(Object tree) {
+    public static Object spelled(Object tree) {
         return mapped(tree, leaf -> leaf instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes)
                 : leaf instanceof TimeValue time ? time.toString() : leaf);
     }
@@ -74,8 +74,9 @@ public final class ValueTree implements ValueSink {
         return tree;
     }
 
+    @Override
     @SuppressWarnings("unchecked")
-    private void add(Object value) {
+    public void put(Object value) {
         switch (open.isEmpty() ? null : open.getLast()) {
             case null -> whole = value;
             case List<?> list -> ((List<Object>) list).add(value);
@@ -85,58 +86,13 @@ public final class ValueTree implements ValueSink {
     }
 
     @Override
-    public void nothing() {
-        add(null);
-    }
-
-    @Override
-    public void bool(boolean value) {
-        add(value);
-    }
-
-    @Override
-    public void integer(long value) {
-        add(value);
-    }
-
-    @Override
-    public void real(double value) {
-        add(value);
-    }
-
-    @Override
-    public void real(float value) {
-        add(value);
-    }
-
-    @Override
-    public void decimal(BigDecimal value) {
-        add(value);
-    }
-
-    @Override
-    public void text(String value) {
-        add(value);
-    }
-
-    @Override
-    public void bytes(byte[] value) {
-        add(value);
-    }
-
-    @Override
-    public void time(TimeValue.Kind kind, long seconds, int nanos) {
-        add(new TimeValue(kind, seconds, nanos));
-    }
-
-    @Override
     public void beginList() {
         open.add(new ArrayList<>());
     }
 
     @Override
     public void endList() {
-        add(open.removeLast());
+        put(open.removeLast());
     }
 
     @Override
@@ -151,7 +107,7 @@ public final class ValueTree implements ValueSink {
 
     @Override
     public void endObject() {
-        add(open.removeLast());
+        put(open.removeLast());
     }
 
     @Override
@@ -166,6 +122,6 @@ public final class ValueTree implements ValueSink {
 
     @Override
     public void endBranch() {
-        add(open.removeLast());
+        put(open.removeLast());
     }
 }

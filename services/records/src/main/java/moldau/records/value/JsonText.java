@@ -2,14 +2,13 @@ package moldau.records.value;
 
 import java.io.StringWriter;
 import java.math.BigDecimal;
-import moldau.records.format.TimeValue;
-import moldau.records.format.ValueSink;
+import moldau.records.format.BoxingSink;
 import moldau.records.format.ValueType;
 import moldau.records.json.PlainJson;
 import tools.jackson.core.JsonGenerator;
 
 /// The sink that writes a value as JSON. Times are ISO 8601, bytes are Base64, and NaN and the infinities have quotes.
-final class JsonText implements ValueSink {
+final class JsonText implements BoxingSink {
     private final StringWriter text = new StringWriter();
     private final JsonGenerator json = PlainJson.generator(text);
     private final boolean namesBranches;
@@ -25,27 +24,12 @@ final class JsonText implements ValueSink {
     }
 
     @Override
-    public void nothing() {
-        json.writeNull();
-    }
-
-    @Override
-    public void bool(boolean value) {
-        json.writeBoolean(value);
+    public void put(Object scalar) {
+        PlainJson.write(json, scalar);
     }
 
     @Override
     public void integer(long value) {
-        json.writeNumber(value);
-    }
-
-    @Override
-    public void real(double value) {
-        json.writeNumber(value);
-    }
-
-    @Override
-    public void real(float value) {
         json.writeNumber(value);
     }
 
@@ -58,16 +42,6 @@ final class JsonText implements ValueSink {
     @Override
     public void text(String value) {
         json.writeString(value);
-    }
-
-    @Override
-    public void bytes(byte[] value) {
-        json.writeBinary(value);
-    }
-
-    @Override
-    public void time(TimeValue.Kind kind, long seconds, int nanos) {
-        json.writeString(new TimeValue(kind, seconds, nanos).toString());
     }
 
     @Override
