@@ -11,6 +11,7 @@ import java.util.function.ObjIntConsumer;
 import moldau.base.Printable;
 import moldau.records.format.EpochUnit;
 import moldau.records.format.TimeText;
+import moldau.records.json.PlainJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -113,9 +114,7 @@ record JsonSlice(byte[] body, int from, int to) {
             }
         } catch (JacksonException e) {
             int found = e.getLocation() == null ? line : e.getLocation().getLineNr();
-            // The parser's advice in brackets or after a colon is for programmers who configure the parser.
-            String why = e.getOriginalMessage()
-                    .replaceFirst("(?s)(: enable `| \\((start marker|not recog|for )).*", "");
+            String why = PlainJson.reason(e);
             throw malformed(line > 0 ? line : found, why + (found > line && line > 0 ? " in line " + found : ""));
         }
     }

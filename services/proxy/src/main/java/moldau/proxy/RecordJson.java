@@ -123,7 +123,7 @@ final class RecordJson implements LazyRecord.Parts {
         boolean decodes = wanted == null || wanted.schemaType != null;
         Decoded decoded = !decodes ? null : answered(isKey ? decoder.key(record) : decoder.value(record));
         if (decoded instanceof Decoded.Text text) {
-            if (text.format().equals("AVRO") && decoder.lastSchema().isString()) json.writeString(text.text());
+            if (text.plan() != null && text.plan().writer().isString()) json.writeString(text.text());
             else json.writeRawValue(text.text());
             return;
         }

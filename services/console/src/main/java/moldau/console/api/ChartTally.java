@@ -105,7 +105,7 @@ final class ChartTally {
     }
 
     void add(RecordFields record) {
-        long step = Math.floorDiv(record.record().timestampMs(), stepMs);
+        long step = Math.floorDiv(record.stored().timestampMs(), stepMs);
         // A producer's clock may be a little ahead of this node's.
         if (step == lastStep + 1) step = lastStep;
         if (step > lastStep || step <= lastStep - STEPS) {

@@ -152,11 +152,6 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public byte[] encode(Object value, String message) {
-        return encode(value, message, JsonSpelling.PLAIN);
-    }
-
-    @Override
     public byte[] encode(Object value, String message, JsonSpelling spelling) {
         return schema.getType() == Schema.Type.BYTES ? AvroWriting.withoutLength(schema, value, spelling)
                 : AvroWriting.write(schema, value, spelling);

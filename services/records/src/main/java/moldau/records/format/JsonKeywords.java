@@ -88,6 +88,14 @@ record JsonKeywords(Map<String, Object> all) {
         return parts;
     }
 
+    /// Its parts, and the choices of which a value must fit some.
+    List<Object> alternatives() {
+        List<Object> alternatives = parts();
+        alternatives.addAll(list("oneOf"));
+        alternatives.addAll(list("anyOf"));
+        return alternatives;
+    }
+
     JsonKeywords with(String keyword, Object value) {
         var changed = new LinkedHashMap<>(all);
         changed.put(keyword, value);

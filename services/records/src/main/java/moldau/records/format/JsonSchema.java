@@ -196,7 +196,7 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public byte[] encode(Object given, String message) {
+    public byte[] encode(Object given, String message, JsonSpelling spelling) {
         Object value = types.of(this, message).stored(given);
         if (!PlainJson.hasNotFinite(value)) return checked(PlainJson.write(value));
         checked(PlainJson.write(finite(value)));

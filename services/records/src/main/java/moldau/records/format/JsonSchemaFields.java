@@ -17,12 +17,12 @@ final class JsonSchemaFields {
     /// @param root whose references [JsonDocuments] has followed
     static Map<String, FieldType> refined(Map<String, FieldType> fields, Object root) {
         List<JsonKeywords> parts = reached(List.of(root), JsonKeywords::parts);
-        List<JsonKeywords> branches = reached(List.of(root), JsonSchemaFields::alternatives);
+        List<JsonKeywords> branches = reached(List.of(root), JsonKeywords::alternatives);
         fields.replaceAll((name, field) -> {
             List<Object> properties =
                     branches.stream().map(each -> (Object) each.map("properties").get(name)).filter(Objects::nonNull)
                             .toList();
-            Set<Object> named = reached(properties, JsonSchemaFields::alternatives).stream()
+            Set<Object> named = reached(properties, JsonKeywords::alternatives).stream()
                     .filter(each -> each.all().containsKey("type") || each.values() != null)
                     .flatMap(each -> each.types().stream()).collect(Collectors.toSet());
             boolean isRequired = parts.stream().anyMatch(each -> each.list("required").contains(name));
@@ -35,13 +35,6 @@ final class JsonSchemaFields {
             return new FieldType(type, isRequired, named.contains("null"));
         });
         return fields;
-    }
-
-    private static List<Object> alternatives(JsonKeywords schema) {
-        List<Object> all = schema.parts();
-        all.addAll(schema.list("oneOf"));
-        all.addAll(schema.list("anyOf"));
-        return all;
     }
 
     /// These schemas, and all that `next` leads to from them. References may form a circle.

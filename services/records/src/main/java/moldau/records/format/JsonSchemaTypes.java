@@ -36,9 +36,7 @@ final class JsonSchemaTypes {
         for (int depth = 0; next != null && depth < REFERENCES_MAX; depth++) {
             JsonKeywords keywords = JsonKeywords.of(next);
             keywords.all().forEach(all::putIfAbsent);
-            List<Object> others = keywords.parts();
-            others.addAll(keywords.list("oneOf"));
-            others.addAll(keywords.list("anyOf"));
+            List<Object> others = keywords.alternatives();
             if (others.removeIf(each -> JsonKeywords.of(each).types().equals(List.of("null")))
                     || keywords.list("type").contains("null")) {
                 all.put("nullable", true);
@@ -77,9 +75,7 @@ final class JsonSchemaTypes {
             DataType type = named(String.valueOf(name), keywords, schema);
             types.add(logical == null ? type : logical.on(type, connect.scale()));
         }
-        for (List<?> others : List.of(keywords.parts(), keywords.list("oneOf"), keywords.list("anyOf"))) {
-            for (Object each : others) types.add(of(each));
-        }
+        for (Object each : keywords.alternatives()) types.add(of(each));
         boolean isChoice = keywords.list("oneOf").size() + keywords.list("anyOf").size() > 1;
         found.put(schema, merged(DataType.oneOf(types), isChoice));
         return found.get(schema);

@@ -114,10 +114,10 @@ public interface ParsedSchema {
     /// Encodes a JSON value, as the inverse of [#decode]. Times and decimals may also be given in what they mean.
     ///
     /// @param message the Protobuf message's name; null for the first
-    byte[] encode(Object value, String message);
+    default byte[] encode(Object value, String message) {
+        return encode(value, message, JsonSpelling.PLAIN);
+    }
 
     /// Encodes a JSON value in the given spelling. Only Avro needs to be told the spelling.
-    default byte[] encode(Object value, String message, JsonSpelling spelling) {
-        return encode(value, message);
-    }
+    byte[] encode(Object value, String message, JsonSpelling spelling);
 }

@@ -212,7 +212,7 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public byte[] encode(Object value, String name) {
+    public byte[] encode(Object value, String name, JsonSpelling spelling) {
         Descriptor type = messageOrFirst(name);
         if (type == null) {
             throw new IllegalArgumentException("the schema has no message" + (name == null ? "" : " " + name + "; its"

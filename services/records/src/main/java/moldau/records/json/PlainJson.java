@@ -98,7 +98,12 @@ public final class PlainJson {
     public static String complaint(JacksonException e) {
         String where = e.getLocation() == null ? ""
                 : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
-        return "malformed JSON" + where + ": " + ADVICE.matcher(e.getOriginalMessage()).replaceFirst("");
+        return "malformed JSON" + where + ": " + reason(e);
+    }
+
+    /// What a parser has found wrong, without its advice to programmers.
+    public static String reason(JacksonException e) {
+        return ADVICE.matcher(e.getOriginalMessage()).replaceFirst("");
     }
 
     /// Reads the value at whose start the parser is, and leaves the parser at its end.

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.UUID;
-import java.util.function.Function;
 import moldau.client.Received;
 import moldau.records.format.JsonSpelling;
 import moldau.records.format.ParsedSchema;
@@ -84,8 +83,8 @@ public final class RecordDecoder {
     /// The last failure of an unavailable registry, or null. It applies to all ids for a while, so that each does not
     /// wait for its own timeout.
     private Found silence;
+    /// The schema that [#find] has found, or null. A [Found] alone would not keep it from being collected.
     private ParsedSchema lastSchema;
-    private String lastMessage;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
 
@@ -175,34 +174,15 @@ public final class RecordDecoder {
         return valueAs == ReadAs.JSON ? json.plain(bytes) : json.typed(bytes);
     }
 
-    /// The schema of the key or value that was decoded last; null if there is none.
-    public ParsedSchema lastSchema() {
-        return lastSchema;
-    }
-
-    /// The Protobuf message of the value that was decoded last; null for another format.
-    public String lastMessage() {
-        return lastMessage;
-    }
-
     /// The record with text in the place of what was decoded.
     public static Received readable(Received record, Decoded key, Decoded value) {
-        return with(record, key, value, Decoded.Text::text);
-    }
-
-    /// The record as [Where] should see it.
-    static Received searchable(Received record, Decoded key, Decoded value) {
-        return with(record, key, value, Decoded.Text::searched);
-    }
-
-    private static Received with(Received record, Decoded key, Decoded value, Function<Decoded.Text, String> text) {
         return new Received(record.topic(), record.partition(), record.offset(), record.timestampMs(),
-                record.appendTime(), bytes(key, text, record.key()), bytes(value, text, record.value()),
-                record.headers(), record.leaderEpoch());
+                record.appendTime(), bytes(key, record.key()), bytes(value, record.value()), record.headers(),
+                record.leaderEpoch());
     }
 
-    private static byte[] bytes(Decoded decoded, Function<Decoded.Text, String> text, byte[] otherwise) {
-        return decoded instanceof Decoded.Text it ? text.apply(it).getBytes(StandardCharsets.UTF_8) : otherwise;
+    private static byte[] bytes(Decoded decoded, byte[] otherwise) {
+        return decoded instanceof Decoded.Text it ? it.text().getBytes(StandardCharsets.UTF_8) : otherwise;
     }
 
     /// @param wanted null if the text is wanted, and not the fields
@@ -221,8 +201,6 @@ public final class RecordDecoder {
     ///
     /// @param latest null to read only by the writer's schema
     private Object open(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest) {
-        lastSchema = null;
-        lastMessage = null;
         if (bytes == null) return null;
         if (!choice.followsSchemas()) return choice.read(bytes, meter);
         ByteBuffer payload = ByteBuffer.wrap(bytes);
@@ -241,8 +219,7 @@ public final class RecordDecoder {
         Found found = find(named);
         if (lastSchema == null) return found.failure;
         try {
-            lastMessage = lastSchema.messageOf(payload);
-            ReadingPlan plan = plan(named, latest);
+            ReadingPlan plan = plan(named, lastSchema.messageOf(payload), latest);
             return plan == null ? silence.failure : new Opened(new TypedValue(plan, payload), found.type, named);
         } catch (IllegalArgumentException e) {
             return new Decoded.Undecodable(ReadingPlan.mismatch(named.toString(), e));
@@ -250,14 +227,14 @@ public final class RecordDecoder {
     }
 
     /// Returns the plan for [#lastSchema], or null if the registry is unavailable, with the failure in `silence`.
-    private ReadingPlan plan(Named named, LatestSchemas latest) {
-        var key = new Planned(named, lastMessage, latest != null);
+    private ReadingPlan plan(Named named, String message, LatestSchemas latest) {
+        var key = new Planned(named, message, latest != null);
         Reference<ReadingPlan> kept = plans.get(key);
         ReadingPlan plan = kept == null ? null : kept.get();
         if (plan != null || latest != null && silence != null && silence.isFailing()) return plan;
         try {
             plan = new ReadingPlan(named.toString(), lastSchema, latest == null ? LatestSchemas.Latest.NONE
-                    : latest.of(named.topic, named.id, named.guid, lastSchema), lastMessage, meter);
+                    : latest.of(named.topic, named.id, named.guid, lastSchema), message, meter);
             if (plans.size() == PLANS_MAX) plans.clear();
             plans.put(key, new SoftReference<>(plan));
         } catch (RegistryError e) {

@@ -44,8 +44,6 @@ public final class RecordFields {
     /// The decoded key and value. Each is null unless it was decoded.
     private Decoded.Text decodedKey;
     private Decoded.Text decodedValue;
-    /// See [#record]; null until it is needed.
-    private Received searchable;
 
     public RecordFields(Received record) {
         this(record, MemoryMeter.UNLIMITED);
@@ -60,7 +58,6 @@ public final class RecordFields {
     void setKey(Decoded.Text decoded) {
         decodedKey = decoded;
         key = UNPARSED;
-        searchable = null;
     }
 
     void setValue(Decoded.Text decoded) {
@@ -69,7 +66,6 @@ public final class RecordFields {
         writtenValue = UNPARSED;
         exportedValue = UNPARSED;
         typedValue = null;
-        searchable = null;
     }
 
     /// Notes why the key or the value could not be decoded.
@@ -85,12 +81,12 @@ public final class RecordFields {
     }
 
     /// Returns the key in a form that encodes to the same bytes again, which includes the names of union branches.
-    byte[] exactKey() {
+    public byte[] exactKey() {
         return decodedKey == null ? stored.key() : decodedKey.text().getBytes(StandardCharsets.UTF_8);
     }
 
     /// Like [#exactKey], for the value.
-    byte[] exactValue() {
+    public byte[] exactValue() {
         return decodedValue == null ? stored.value() : decodedValue.text().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -154,12 +150,6 @@ public final class RecordFields {
     /// See [ReadingPlan#doubtAbout].
     String doubtAbout(String field) {
         return hasSchema() ? decodedValue.plan().doubtAbout(field) : null;
-    }
-
-    /// The record with text in the place of what was decoded, as conditions see it.
-    public Received record() {
-        if (searchable == null) searchable = RecordDecoder.searchable(stored, decodedKey, decodedValue);
-        return searchable;
     }
 
     public Received stored() {

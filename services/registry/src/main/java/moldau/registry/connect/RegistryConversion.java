@@ -88,8 +88,8 @@ public final class RegistryConversion implements Converter {
         Object tree = text.tree();
         if (tree == null) return SchemaAndValue.NULL;
         Object value = tree instanceof NamedBranch branch ? branch.value() : tree;
-        var read = new Read(topic, decoder.lastSchema(),
-                value instanceof NamedRecord named ? named.name() : decoder.lastMessage());
+        var read = new Read(topic, text.plan().writer(),
+                value instanceof NamedRecord named ? named.name() : text.plan().message());
         OptionalDefaults ofTopic = defaults.computeIfAbsent(topic, _ -> new OptionalDefaults());
         try {
             SchemaAndValue converted = converted(read, text, tree);

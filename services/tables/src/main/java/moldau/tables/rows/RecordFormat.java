@@ -10,14 +10,13 @@ import moldau.records.value.ReadAs;
 ///
 /// @param schema of the values that are plain JSON; null if they have none
 /// @param schemaText as the user has written it; empty without a schema
-public record RecordFormat(ReadAs keyAs, ReadAs valueAs, SchemaType schemaType, ParsedSchema schema,
-        String schemaText) {
-    public static final RecordFormat AUTO = new RecordFormat(ReadAs.AUTO, ReadAs.AUTO, null, null, "");
+public record RecordFormat(ReadAs keyAs, ReadAs valueAs, ParsedSchema schema, String schemaText) {
+    public static final RecordFormat AUTO = new RecordFormat(ReadAs.AUTO, ReadAs.AUTO, null, "");
 
     /// @throws IllegalArgumentException if the schema is not valid
     public RecordFormat withSchema(SchemaType type, String text) {
         ParsedSchema parsed = type.parse(text, new LinkedHashMap<>());
         if (type == SchemaType.JSON) JsonTypeNames.check(PlainJson.read(text));
-        return new RecordFormat(keyAs, valueAs, type, parsed, text);
+        return new RecordFormat(keyAs, valueAs, parsed, text);
     }
 }

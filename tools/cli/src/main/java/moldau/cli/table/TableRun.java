@@ -106,7 +106,7 @@ final class TableRun {
 
     /// @param file null for none
     private static RecordFormat format(Terminal terminal, ReadAs key, ReadAs value, String file) {
-        var format = new RecordFormat(key, value, null, null, "");
+        var format = new RecordFormat(key, value, null, "");
         if (file == null) return format;
         String text = SchemaSource.text(terminal, file);
         SchemaType type = SchemaFile.typeOf(file, text);

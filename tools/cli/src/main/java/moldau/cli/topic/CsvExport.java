@@ -44,7 +44,7 @@ final class CsvExport {
         }
         widen(fields);
         held.add(fields);
-        heldBytes += length(fields.record().key()) + length(fields.record().value());
+        heldBytes += length(fields.exactKey()) + length(fields.exactValue());
         if (isChosen) finish();
     }
 

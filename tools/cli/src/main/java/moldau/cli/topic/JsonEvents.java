@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.base.Spelling;
 import moldau.base.failure.Failure;
@@ -15,6 +14,7 @@ import moldau.client.Event;
 import moldau.records.format.TimeText;
 import moldau.records.input.InputProblems;
 import moldau.records.input.InputTimes;
+import moldau.records.json.PlainJson;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -41,8 +41,6 @@ final class JsonEvents {
     private static final String BASE64 = "Base64";
     private static final List<String> FIELDS = List.of("topic", "partition", "offset", "timestamp", "key", "value",
             "headers", "key" + BASE64, "value" + BASE64);
-    private static final Pattern ADVICE = Pattern.compile(
-            "(?s)(: enable `| \\((not recognized as|start marker at|for \\w+ starting at|consider)).*");
     private static final int DIGITS_MAX = 18;
     private static final int SHOWN_MAX = 40;
     private static final int DEPTH_MAX = 1_000;
@@ -100,7 +98,7 @@ final class JsonEvents {
             throw misfit(number, "is nested more than " + DEPTH_MAX + " levels deep")
                     .hint("to send it unchanged", "put the value in quotes, or send the line without --json");
         } catch (JacksonException e) {
-            throw bad(number, plain(e.getOriginalMessage()));
+            throw bad(number, PlainJson.reason(e).replace("`", ""));
         }
         if (!hasValue) throw misfit(number, "has no value").hint("to delete a key", "\"value\":null");
         return new Event(topic, partition >= 0 ? partition : its, timestampMs, keyBytes == null ? key : keyBytes,
@@ -171,11 +169,6 @@ final class JsonEvents {
         boolean isText = text == null || text.indexOf('\uFFFD') < 0
                 || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8));
         if (!isText) json.with(name + BASE64, Base64.getEncoder().encodeToString(bytes));
-    }
-
-    /// The parser's complaint without its advice to programmers.
-    private static String plain(String complaint) {
-        return ADVICE.matcher(complaint).replaceFirst("").replace("`", "");
     }
 
     private static Failure bad(long number, String why) {
