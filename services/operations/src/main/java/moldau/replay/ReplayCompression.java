@@ -21,15 +21,12 @@ enum ReplayCompression {
     }
 
     private static long deflatedBytes(byte[] value) {
-        var deflater = new Deflater();
-        try {
+        try (var deflater = new Deflater()) {
             deflater.setInput(value);
             deflater.finish();
             byte[] discarded = new byte[8 << 10];
             while (!deflater.finished()) deflater.deflate(discarded);
             return deflater.getBytesWritten();
-        } finally {
-            deflater.end();
         }
     }
 }

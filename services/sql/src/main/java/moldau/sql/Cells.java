@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeValue;
-import moldau.records.format.TypeNames;
 import moldau.records.format.ValueTree;
 import moldau.records.json.PlainJson;
 import moldau.sql.SqlType.Simple;
@@ -53,8 +52,8 @@ final class Cells {
 
     private Map<String, Object> members(SqlType.Struct struct, Map<?, ?> fields) {
         var members = new LinkedHashMap<String, Object>();
-        if (fields instanceof NamedRecord record && struct.members().containsKey(TypeNames.FIELD)) {
-            members.put(TypeNames.FIELD, record.name());
+        if (fields instanceof NamedRecord record && struct.members().containsKey(NamedRecord.TYPE_FIELD)) {
+            members.put(NamedRecord.TYPE_FIELD, record.name());
         }
         fields.forEach((field, each) -> {
             SqlType.Member member = struct.members().get(field);

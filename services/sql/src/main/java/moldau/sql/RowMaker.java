@@ -12,7 +12,7 @@ import moldau.base.failure.Failure;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.engine.consumer.Shape;
-import moldau.records.format.TypeNames;
+import moldau.records.format.NamedRecord;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.PlainJson;
 import moldau.records.value.ByteText;
@@ -79,7 +79,7 @@ final class RowMaker implements RecordReader {
     private TypedValue checked(TypedValue value) {
         if (!checked.add(value.plan())) return value;
         for (Column each : wanted) {
-            boolean isField = each.own() == null && !each.field().equals(TypeNames.FIELD);
+            boolean isField = each.own() == null && !each.field().equals(NamedRecord.TYPE_FIELD);
             if (isField && value.plan().doubtAbout(each.field()) instanceof String doubt) {
                 throw Failure.of(Exit.FAILED, "M-2086 LATEST_SCHEMA_UNKNOWN", values.topic + ": " + doubt)
                         .hint("for the field as it was written", "_value->>'NAME'");

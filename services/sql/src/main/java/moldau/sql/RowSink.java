@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.records.format.BoxingSink;
-import moldau.records.format.TypeNames;
+import moldau.records.format.NamedRecord;
 import moldau.records.format.ValueTree;
 
 /// Puts the fields of a value at their places in a row. A nested field is gathered as a tree. For one thread.
@@ -67,7 +67,7 @@ final class RowSink implements BoxingSink {
             return;
         }
         depth = 1;
-        if (field(TypeNames.FIELD)) put(typeName);
+        if (field(NamedRecord.TYPE_FIELD)) put(typeName);
     }
 
     @Override

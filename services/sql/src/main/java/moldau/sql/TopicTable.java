@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.base.Spelling;
 import moldau.base.failure.Failure;
-import moldau.records.format.TypeNames;
+import moldau.records.format.NamedRecord;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
 import moldau.sql.Column.Own;
@@ -105,8 +105,8 @@ final class TopicTable implements AutoCloseable {
                     : each == Own.VALUE ? source.options.valueAs().apply(topic) : null));
         }
         fields.forEach((field, member) -> columns.add(new Column(member.name(), member.type(), field, null)));
-        if (!fields.containsKey(TypeNames.FIELD) && needsTypeName()) {
-            columns.add(new Column(TypeNames.FIELD, SqlType.Simple.VARCHAR, TypeNames.FIELD, null));
+        if (!fields.containsKey(NamedRecord.TYPE_FIELD) && needsTypeName()) {
+            columns.add(new Column(NamedRecord.TYPE_FIELD, SqlType.Simple.VARCHAR, NamedRecord.TYPE_FIELD, null));
         }
         mapping.renamed.forEach((field, name) -> {
             if (!names.spells(field)) return;
@@ -119,7 +119,7 @@ final class TopicTable implements AutoCloseable {
     /// Without the name, a deposit and a withdrawal that have the same fields would be the same row.
     private boolean needsTypeName() {
         Set<ValueType.Struct> all = survey.declared;
-        return names.mentions(TypeNames.FIELD) && all.stream().anyMatch(each -> each.name() != null)
+        return names.mentions(NamedRecord.TYPE_FIELD) && all.stream().anyMatch(each -> each.name() != null)
                 || all.stream().anyMatch(one -> all.stream().anyMatch(one::isLike));
     }
 

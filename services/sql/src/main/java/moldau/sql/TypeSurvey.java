@@ -17,8 +17,8 @@ import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.engine.consumer.Shape;
 import moldau.records.format.JsonReading;
+import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeValue;
-import moldau.records.format.TypeNames;
 import moldau.records.format.ValueType;
 import moldau.records.format.ValueType.Simple;
 import moldau.records.format.ValueType.Struct;
@@ -107,7 +107,7 @@ final class TypeSurvey implements RecordReader {
     }
 
     /// Schemas allow more than DuckDB holds, or computes well with: 64 digits, or nanoseconds. Few values have them,
-    /// so the values decide. The records of a union also get [TypeNames#FIELD].
+    /// so the values decide. The records of a union also get [NamedRecord#TYPE_FIELD].
     private static ValueType leftToValues(ValueType type) {
         return switch (type) {
             case ValueType.Decimal(int _, int scale) -> new ValueType.Decimal(scale, scale);
@@ -122,7 +122,7 @@ final class TypeSurvey implements RecordReader {
             case ValueType.Mixed(List<ValueType> all) -> {
                 ValueType merged = TypeInference.common(all.stream().map(TypeSurvey::leftToValues).toList());
                 yield all.stream().filter(each -> each instanceof Struct it && it.name() != null).count() < 2 ? merged
-                        : TypeInference.common(merged, new Struct(null, Map.of(TypeNames.FIELD, Simple.TEXT),
+                        : TypeInference.common(merged, new Struct(null, Map.of(NamedRecord.TYPE_FIELD, Simple.TEXT),
                                 Set.of()));
             }
             case Simple _ -> type;

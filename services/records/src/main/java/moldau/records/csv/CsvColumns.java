@@ -58,7 +58,7 @@ public final class CsvColumns {
     }
 
     /// Whether a column of an export is no field of the value.
-    public static boolean isReserved(String name) {
+    static boolean isReserved(String name) {
         return RESERVED.contains(name);
     }
 

@@ -17,7 +17,7 @@ public final class ExportedCell {
 
     /// @param field as [PlainJson] represents values
     /// @return what [CsvLine] is to write
-    public static Object of(Object field) {
+    static Object of(Object field) {
         if (!(field instanceof String text)) return field;
         // A zero byte would make the whole file binary data for most programs, and for the import.
         return holdsStructure(text) ? "'" + text : text.replace('\0', REPLACEMENT);
@@ -38,7 +38,7 @@ public final class ExportedCell {
     }
 
     /// Whether the cell is a number as an export writes it, or a program that has saved one.
-    public static boolean isNumber(String cell) {
+    static boolean isNumber(String cell) {
         return NumberText.finite(cell) != null;
     }
 
@@ -55,7 +55,7 @@ public final class ExportedCell {
     /// The field that a cell stands for; null for none.
     ///
     /// @param isMarked whether the cell was in quotes or began with an apostrophe
-    public static Object value(String cell, boolean isMarked) {
+    static Object value(String cell, boolean isMarked) {
         Object structure = structure(cell);
         if (structure != null) return structure;
         if (isMarked) return text(cell);

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.base.Utf8Text;
+import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeText;
-import moldau.records.format.TypeNames;
 import moldau.records.json.PlainJson;
 import moldau.records.value.NumberText;
 
@@ -50,7 +50,7 @@ record WholeValue(Map<?, ?> fields) {
         }
         if (shown instanceof Map<?, ?> one && field instanceof Map<?, ?> other) {
             return Stream.concat(one.keySet().stream(), other.keySet().stream())
-                    .allMatch(name -> name.equals(TypeNames.FIELD) || isSame(one.get(name), other.get(name)));
+                    .allMatch(name -> name.equals(NamedRecord.TYPE_FIELD) || isSame(one.get(name), other.get(name)));
         }
         if (shown instanceof List<?> one && field instanceof List<?> other) {
             return one.size() == other.size()

@@ -105,8 +105,8 @@ final class AvroTypes {
         String name = schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
         int digits = name.endsWith("-millis") ? 3 : name.endsWith("-micros") ? 6 : 9;
         if (name.equals("date")) return Simple.DATE;
-        if (name.startsWith("time-")) return new Time(Time.Kind.TIME_OF_DAY, digits);
-        if (name.startsWith("local-timestamp-")) return new Time(Time.Kind.LOCAL_DATE_TIME, digits);
-        return name.startsWith("timestamp-") ? new Time(Time.Kind.INSTANT, digits) : number;
+        if (name.startsWith("time-")) return new Time(TimeValue.Kind.TIME_OF_DAY, digits);
+        if (name.startsWith("local-timestamp-")) return new Time(TimeValue.Kind.LOCAL_DATE_TIME, digits);
+        return name.startsWith("timestamp-") ? new Time(TimeValue.Kind.INSTANT, digits) : number;
     }
 }

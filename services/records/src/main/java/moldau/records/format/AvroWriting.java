@@ -115,7 +115,7 @@ final class AvroWriting {
         for (Object name : fields.keySet()) {
             if (presetDepth > 0 || schema.getField((String) name) != null) continue;
             // An export names the type, and so rules out the other branches of a union.
-            if (name.equals(TypeNames.FIELD) && schema.getFullName().equals(fields.get(name))) continue;
+            if (name.equals(NamedRecord.TYPE_FIELD) && schema.getFullName().equals(fields.get(name))) continue;
             throw new IllegalArgumentException(
                     Printable.of(below(path, name)) + " is not a field of " + schema.getName() + ", whose fields are "
                     + schema.getFields().stream().map(Schema.Field::name).toList());

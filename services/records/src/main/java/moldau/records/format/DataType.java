@@ -33,10 +33,9 @@ public sealed interface DataType {
         public static final Decimal UNSIGNED_64 = new Decimal(20, 0);
     }
 
+    /// @param kind of a timestamp or a time of day
     /// @param digits of a second's fraction that a value may have
-    record Time(Kind kind, int digits) implements DataType {
-        public enum Kind { INSTANT, LOCAL_DATE_TIME, TIME_OF_DAY }
-    }
+    record Time(TimeValue.Kind kind, int digits) implements DataType {}
 
     /// A time or a number that is decoded as something else, such as a count of days.
     ///
@@ -70,7 +69,7 @@ public sealed interface DataType {
         /// The timestamp whose units this counts; otherwise this type itself.
         public DataType asTimestamp() {
             if (!type.isCount() || type.kind() != LogicalType.Kind.TIMESTAMP) return this;
-            return new Time(Time.Kind.valueOf(type.timeType().kind().name()), type.timeType().digits());
+            return new Time(type.timeType().kind(), type.timeType().digits());
         }
 
         public boolean isDecimal() {

@@ -25,7 +25,7 @@ public enum EpochUnit {
     }
 
     /// The unit that a number's size suggests; null if it is too large for each.
-    public static EpochUnit bySize(BigDecimal number) {
+    static EpochUnit bySize(BigDecimal number) {
         for (EpochUnit each : values()) {
             if (each.seconds(number).abs().compareTo(USUAL_SECONDS_MAX) < 0) return each;
         }

@@ -109,7 +109,7 @@ final class JsonSchemaTypes {
             case "number" -> "float32".equals(ofConnect) ? Simple.FLOAT : Simple.DOUBLE;
             case "string" -> switch (String.valueOf(keywords.all().get("format"))) {
                 case "date" -> Simple.DATE;
-                case "date-time" -> new DataType.Time(DataType.Time.Kind.INSTANT, 9);
+                case "date-time" -> new DataType.Time(TimeValue.Kind.INSTANT, 9);
                 default -> "bytes".equals(ofConnect) ? Simple.BYTES : Simple.TEXT;
             };
             case "array" -> new DataType.ListOf(keywords.tuple().isEmpty() ? declaration(keywords.item(0))

@@ -140,7 +140,7 @@ public enum LogicalType {
     /// Returns what a decoded value means, in the class that [Kind] names, or null if it is no value of this type.
     ///
     /// @param scale as in [DataType.Logical]
-    public Object meaningOf(Object value, Integer scale) {
+    Object meaningOf(Object value, Integer scale) {
         try {
             if (value instanceof Map<?, ?> parts) return ofParts(parts);
             if (value instanceof byte[] bytes) return ofBytes(bytes, scale);

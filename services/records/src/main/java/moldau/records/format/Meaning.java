@@ -25,8 +25,7 @@ sealed interface Meaning {
             case DataType.Decimal it -> new Decimal(it.precision(), it.scale());
             case DataType.Logical it when it.isDecimal() -> decimal(place.connect(), it.scale());
             case DataType.Logical it -> new Time(it.type().timeType(), it.type().isCount());
-            case DataType.Time it ->
-                    new Time(new ValueType.Time(TimeValue.Kind.valueOf(it.kind().name()), it.digits()), true);
+            case DataType.Time it -> new Time(new ValueType.Time(it.kind(), it.digits()), true);
             case DataType.Simple.DATE -> new Time(ValueType.Time.DATE, true);
             case DataType.Simple.INT32 -> int32(place.connect());
             case DataType.Simple.INT64 -> new Numeric("long", 63);

@@ -37,7 +37,7 @@ final class ProtoTypes {
     private DataType wellKnown(Descriptor message) {
         if (isWrapper(message)) return single(message.findFieldByNumber(1));
         return switch (message.getName()) {
-            case "Timestamp" -> new DataType.Time(DataType.Time.Kind.INSTANT, 9);
+            case "Timestamp" -> new DataType.Time(TimeValue.Kind.INSTANT, 9);
             case "Duration", "FieldMask" -> Simple.TEXT;
             default -> Simple.ANY;
         };

@@ -69,7 +69,7 @@ final class ScalarPlan {
             case Simple.DATE -> ValueType.Time.DATE;
             case Simple simple -> ValueType.Simple.valueOf(simple.name());
             case DataType.Decimal(int precision, int scale) -> decimal(precision, scale);
-            case DataType.Time time -> new ValueType.Time(Kind.valueOf(time.kind().name()), time.digits());
+            case DataType.Time time -> new ValueType.Time(time.kind(), time.digits());
             case DataType.Logical logical -> logical.isDecimal() ? decimal(Decimal.USUAL_DIGITS_MAX, logical.scale())
                     : logical.type().timeType();
             default -> ValueType.Simple.UNKNOWN;
@@ -129,8 +129,8 @@ final class ScalarPlan {
                     : written.symbols().isEmpty() ? null : stored.toString();
             case Simple.BYTES -> stored instanceof String text ? bytes(text) : null;
             case Simple.DATE -> time(Kind.DATE, Duration.ofDays(1), stored);
-            case DataType.Time time -> time(Kind.valueOf(time.kind().name()),
-                    Duration.ofNanos(Math.powExact(10L, 9 - time.digits())), stored);
+            case DataType.Time time ->
+                    time(time.kind(), Duration.ofNanos(Math.powExact(10L, 9 - time.digits())), stored);
             case DataType.Decimal decimal when stored instanceof byte[] bytes ->
                     LogicalType.DECIMAL_BYTES.meaningOf(bytes, decimal.scale());
             case DataType.Decimal _ -> exact(stored) instanceof BigDecimal number ? trimmed(number) : null;

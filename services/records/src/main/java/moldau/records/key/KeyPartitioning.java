@@ -32,7 +32,7 @@ public record KeyPartitioning(KeyPartitioner partitioner, Basis basis, Map<Long,
         NO_FIT
     }
 
-    public static KeyPartitioning given(KeyPartitioner partitioner) {
+    static KeyPartitioning given(KeyPartitioner partitioner) {
         return new KeyPartitioning(partitioner, Basis.GIVEN, Map.of(), null);
     }
 

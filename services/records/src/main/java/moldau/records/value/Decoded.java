@@ -21,7 +21,7 @@ public sealed interface Decoded {
         private Object fields;
         private Object tree;
 
-        public Text(String text, String format, int id, boolean isStructure) {
+        Text(String text, String format, int id, boolean isStructure) {
             this.text = text;
             this.searched = text;
             this.format = format;
@@ -92,7 +92,7 @@ public sealed interface Decoded {
         }
 
         /// Null without a schema.
-        public TypedValue typed() {
+        TypedValue typed() {
             return typed;
         }
 

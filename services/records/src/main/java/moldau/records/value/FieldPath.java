@@ -13,7 +13,6 @@ import moldau.base.failure.Failure;
 import moldau.client.Received;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeValue;
-import moldau.records.format.TypeNames;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
 import moldau.wire.batch.Header;
@@ -103,7 +102,7 @@ public final class FieldPath {
     }
 
     /// The part as [RecordFields] has it; null if the record does not have it.
-    public Object in(RecordFields fields) {
+    Object in(RecordFields fields) {
         Received record = fields.stored();
         return switch (part) {
             case PARTITION -> BigDecimal.valueOf(record.partition());
@@ -174,7 +173,7 @@ public final class FieldPath {
     public static Object within(Object structure, String path) {
         // A name may contain dots itself.
         if (structure instanceof Map<?, ?> map && map.containsKey(path)) return map.get(path);
-        if (structure instanceof NamedRecord record && path.equals(TypeNames.FIELD)) return record.name();
+        if (structure instanceof NamedRecord record && path.equals(NamedRecord.TYPE_FIELD)) return record.name();
         int dot = path.indexOf('.');
         String name = dot < 0 ? path : path.substring(0, dot);
         if (name.equals(EACH)) return withinEach(structure, dot < 0 ? null : path.substring(dot + 1));

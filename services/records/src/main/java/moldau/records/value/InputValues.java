@@ -20,6 +20,7 @@ import moldau.records.format.DataType;
 import moldau.records.format.EpochUnit;
 import moldau.records.format.SchemaType;
 import moldau.records.format.TimeText;
+import moldau.records.format.TimeValue;
 
 /// Fits what people and programs write to the times and floats of a schema. Times are read by [TimeText]. Numbers for
 /// times are checked, because Avro would read any number in the field's own unit, so that Unix seconds would become a
@@ -62,7 +63,7 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
         if (value instanceof BigDecimal number && type.branches().stream().noneMatch(DataType::isNumber)) {
             for (DataType each : type.branches()) {
                 if (each == DataType.Simple.DATE) return date(number, path);
-                if (each instanceof DataType.Time time && time.kind() != DataType.Time.Kind.TIME_OF_DAY) {
+                if (each instanceof DataType.Time time && time.kind() != TimeValue.Kind.TIME_OF_DAY) {
                     return timestamp(number, time, path);
                 }
             }
@@ -94,10 +95,10 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
             boolean isDay = time.toLocalTime().equals(LocalTime.MIDNIGHT) && time.getOffset().equals(ZoneOffset.UTC);
             return isDay ? time.toLocalDate().toString() : text;
         }
-        if (!(type instanceof DataType.Time(DataType.Time.Kind kind, int _))) return text;
+        if (!(type instanceof DataType.Time(TimeValue.Kind kind, int _))) return text;
         boolean isStandard = STANDARD.matcher(text).matches();
         if (TimeText.hasOffset(text)) return isStandard ? text : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time);
-        if (kind != DataType.Time.Kind.INSTANT || keepsText && zone == null) {
+        if (kind != TimeValue.Kind.INSTANT || keepsText && zone == null) {
             return isStandard ? text : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);
         }
         if (!isOfFile) throw refusal(path, "needs an offset from UTC, such as Z");
@@ -131,7 +132,7 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
         Instant time = unit.time(number);
         if (time == null && unit == own) return number;
         if (time == null) throw refusal(path, "is a time, and " + number + " " + unit + " are too many");
-        return type.kind() == DataType.Time.Kind.INSTANT ? time.toString()
+        return type.kind() == TimeValue.Kind.INSTANT ? time.toString()
                 : LocalDateTime.ofInstant(time, ZoneOffset.UTC).toString();
     }
 

@@ -50,7 +50,7 @@ public final class RecordFields {
     }
 
     /// @param meter is charged for the memory of parsing
-    public RecordFields(Received record, MemoryMeter meter) {
+    RecordFields(Received record, MemoryMeter meter) {
         this.meter = meter;
         this.stored = record;
     }

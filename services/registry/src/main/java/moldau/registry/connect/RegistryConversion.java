@@ -12,7 +12,6 @@ import moldau.records.format.NamedBranch;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.SchemaType;
-import moldau.records.format.TypeNames;
 import moldau.records.json.MemoryMeter;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SubjectVersion;
@@ -119,8 +118,11 @@ public final class RegistryConversion implements Converter {
         if (!format.equals(SchemaType.AVRO.name())) whole = whole.required();
         // A union lists the event types of a topic, and a sink gets each event as a struct of its own type.
         if (whole.type() instanceof DataType.OneOf union) {
-            whole = TypeNames.recordsOf(union).stream().filter(each -> each.name().equals(read.record))
-                    .map(Declaration::ofRecord).findFirst().orElse(whole);
+            for (DataType each : union.branches()) {
+                if (each instanceof DataType.Fields it && it.name() != null && it.name().equals(read.record)) {
+                    whole = Declaration.ofRecord(it);
+                }
+            }
         }
         // Sinks that write files tell versions apart by their numbers.
         SubjectVersion version = null;

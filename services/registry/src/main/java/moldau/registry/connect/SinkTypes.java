@@ -147,7 +147,7 @@ final class SinkTypes {
             case TIME_OF_DAY -> typed(Time.builder(), place, value -> value instanceof Long count
                     ? new java.util.Date(type.digits() == 3 ? count : count / 1_000)
                     : inUtc(LocalTime.parse((String) value).atDate(LocalDate.EPOCH)));
-            case LOCAL_DATE_TIME -> text(place);
+            default -> text(place);
         };
     }
 

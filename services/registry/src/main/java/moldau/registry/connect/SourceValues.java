@@ -19,6 +19,7 @@ import java.util.Objects;
 import moldau.records.format.DataType;
 import moldau.records.format.Declaration;
 import moldau.records.format.SchemaType;
+import moldau.records.format.TimeValue;
 import moldau.records.json.PlainJson;
 import moldau.wire.batch.SchemaMark;
 import org.apache.kafka.connect.data.Date;
@@ -130,7 +131,7 @@ record SourceValues(SchemaType format, ConverterSettings settings, JsonKeySpelli
         return switch (type) {
             case Date.LOGICAL_NAME -> LocalDate.ofInstant(time, ZoneOffset.UTC).toString();
             // Connect allows 24:00, for which Java has no time of day.
-            case Time.LOGICAL_NAME -> target.equals(new DataType.Time(DataType.Time.Kind.TIME_OF_DAY, 3))
+            case Time.LOGICAL_NAME -> target.equals(new DataType.Time(TimeValue.Kind.TIME_OF_DAY, 3))
                     ? BigDecimal.valueOf(ms)
                     : DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(ms * 1_000_000));
             case null, default -> time.toString();

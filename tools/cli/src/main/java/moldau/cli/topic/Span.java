@@ -108,7 +108,7 @@ public record Span(Point from, Point to) {
     }
 
     /// The offsets that a point means now.
-    public static Map<TopicPartition, Long> offsets(
+    static Map<TopicPartition, Long> offsets(
             Terminal terminal, ClusterAdmin admin, List<TopicPartition> partitions, Point point) {
         Map<TopicPartition, Long> found = new TreeMap<>();
         switch (point) {

@@ -167,7 +167,7 @@ class SkippingSearchTest {
             List<List<Where>> singly = parts.stream().map(it -> it.stream().map(Where::parse).toList()).toList();
             List<String> expected = ALL.stream()
                     .filter(record -> singly.stream().anyMatch(all -> all.stream().allMatch(it -> it.matches(record))))
-                    .map(each -> each.record().partition() + ":" + each.record().offset()).sorted().toList();
+                    .map(each -> each.stored().partition() + ":" + each.stored().offset()).sorted().toList();
             String what = "seed " + SEED + ": " + where;
 
             assertEquals(expected, consume(where).out().lines().sorted().toList(), what);
