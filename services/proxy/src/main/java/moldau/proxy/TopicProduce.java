@@ -145,7 +145,7 @@ final class TopicProduce {
     private static byte[] plainKey(ProxyCall call, byte[] text, RegisteredSchema schema) {
         if (schema == null) return text;
         try {
-            boolean isString = schema.parsed().type(null) == DataType.Simple.TEXT;
+            boolean isString = schema.valueType() == DataType.Simple.TEXT;
             byte[] json = !isString ? text
                     : PlainJson.write(new String(text, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
             return schema.encode(JsonSlice.of(json), JsonSpelling.PLAIN, call.charge());

@@ -25,11 +25,8 @@ final class ParallelReads {
     /// Returns the result for each item, in their order. It blocks, and a failure ends it.
     static <A, B> Map<A, B> of(RegistryClient client, Collection<A> items, BiFunction<RegistryClient, A, B> read) {
         var patient = new RegistryClient(request -> unthrottled(client.registry(), request));
-        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, work -> {
-            var thread = new Thread(work, "registry-read");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService threads =
+                Executors.newFixedThreadPool(AT_ONCE, Thread.ofPlatform().name("registry-read").daemon().factory());
         try {
             var asked = new LinkedHashMap<A, Future<B>>();
             for (A each : items) asked.put(each, threads.submit(() -> read.apply(patient, each)));
