@@ -75,6 +75,17 @@ class UnreadRecordsTest extends CommandsOnNode {
     }
 
     @Test
+    void aSearchMayAskForAFieldThatNoRecordHas() {
+        fill("healthy", "{\"n\":1}\n");
+
+        for (String each : List.of("error != null", "error.code > 1 and error.code != null")) {
+            Said said = search("healthy", each);
+            assertTrue(said.exit() == 0 && said.err().contains("none of the records"), said.toString());
+        }
+        assertTrue(search("healthy", "error != null and m = 1").err().contains("and NAME != null"));
+    }
+
+    @Test
     void sqlNoticesAValueThatEndsBehindTheFieldsThatItNeeds() {
         Said said = say("", "sql", "select sum(n) n from torn", "-o", "csv");
 

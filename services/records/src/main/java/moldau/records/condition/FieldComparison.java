@@ -198,6 +198,12 @@ final class FieldComparison implements Predicate<RecordFields> {
         return !wasCompared && (!isKnown || incomparable != null);
     }
 
+    /// Whether this has met no value, and the other comparison asks whether the same field has one.
+    boolean isExcusedBy(FieldComparison other) {
+        return incomparable == null && other.wanted == null && other.sign.equals("!=")
+                && other.path.toString().equals(path.toString());
+    }
+
     /// Why none of the records so far could be compared; otherwise null.
     String remark() {
         if (!hasRemark()) return null;

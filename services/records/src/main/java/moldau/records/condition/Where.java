@@ -192,6 +192,13 @@ public final class Where implements Predicate<Received> {
         return unread;
     }
 
+    /// Whether the [#remarks] show a mistake. It is none that no record has a field if the condition asks for the
+    /// records that have it, as `error != null` does.
+    public boolean isMistaken() {
+        return hasSeenRecord && comparisons.stream().filter(FieldComparison::hasRemark)
+                .anyMatch(each -> comparisons.stream().noneMatch(each::isExcusedBy));
+    }
+
     /// A sentence about the comparisons that could not be made with any record so far; empty if there are none.
     public String remarks() {
         List<String> all = comparisons.stream().map(FieldComparison::remark).filter(Objects::nonNull).toList();

@@ -136,8 +136,9 @@ final class Decoding implements LazyRecord.Parts {
     ///
     /// @param max the number of matches at which the reading would have ended earlier
     void checkCondition(long max) {
-        if (wanted == null || matches >= max || wanted.remarks().isEmpty()) return;
-        throw Failure.of(Exit.FAILED, "M-2053 CONDITION_DOES_NOT_FIT", "--where: " + wanted.remarks());
+        if (wanted == null || matches >= max || !wanted.isMistaken()) return;
+        throw Failure.of(Exit.FAILED, "M-2053 CONDITION_DOES_NOT_FIT", "--where: " + wanted.remarks())
+                .hint("for a field that may be absent, add", "and NAME != null");
     }
 
     /// Says how many records the condition could not read, unless it has said that number before.
