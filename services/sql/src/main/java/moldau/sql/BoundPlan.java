@@ -23,15 +23,26 @@ final class BoundPlan {
     ///
     /// @param name of the function, or of the comparison, such as `COMPARE_EQUAL`
     /// @param caller the name of the function that takes the result; empty if there is none
-    record Operation(String name, List<SyntaxTree> operands, SyntaxTree result, String caller) {
+    /// @param output null if it is part of a condition, a group or a sort key
+    record Operation(String name, List<SyntaxTree> operands, SyntaxTree result, String caller, Output output) {
         SyntaxTree first() {
             return operands.getFirst();
         }
+
+        /// Whether the two compute different columns from the same rows, so that neither affects the other.
+        boolean isBeside(Operation other) {
+            return output != null && other.output != null && output.step == other.output.step
+                    && output.column != other.output.column;
+        }
     }
+
+    /// One of the columns that a step of the plan computes.
+    record Output(int step, int column) {}
 
     private final Set<String> casts;
     private final Set<String> subscripts;
     private final Map<Object, String> callers = new IdentityHashMap<>();
+    private final Map<Object, Output> outputs = new IdentityHashMap<>();
 
     private BoundPlan(SyntaxTree query) {
         casts = placesOf("OPERATOR_CAST", query);
@@ -41,15 +52,23 @@ final class BoundPlan {
     /// @param query the syntax tree of `sql`
     /// @throws SQLException if the query does not bind
     static List<Operation> operations(LockedDatabase database, String sql, SyntaxTree query) throws SQLException {
-        String text = LockedDatabase.literal(sql);
-        SyntaxTree plan = SyntaxTree.of(database.value(
-                "select json_serialize_plan(" + text + ", optimize := false, skip_null := true)"));
+        SyntaxTree plan = bind(database, sql);
         if (plan.text("error").equals("true")) {
             // This fails with the message that DuckDB's users know.
-            database.execute("describe from query(" + text + ")");
+            database.execute("describe from query(" + LockedDatabase.literal(sql) + ")");
             throw new SQLException(plan.text("error_message"));
         }
         return plan.all().map(new BoundPlan(query)::operation).filter(each -> !each.operands.isEmpty()).toList();
+    }
+
+    /// Why the query does not bind; empty if it does. Unlike a failing statement, this leaves the transaction open.
+    static String error(LockedDatabase database, String sql) throws SQLException {
+        return bind(database, sql).text("error_message");
+    }
+
+    private static SyntaxTree bind(LockedDatabase database, String sql) throws SQLException {
+        return SyntaxTree.of(database.value("select json_serialize_plan(" + LockedDatabase.literal(sql)
+                + ", optimize := false, skip_null := true)"));
     }
 
     private static Set<String> placesOf(String type, SyntaxTree query) {
@@ -62,6 +81,7 @@ final class BoundPlan {
 
     /// Nodes come here before those below them.
     private Operation operation(SyntaxTree node) {
+        if (node.text("type").matches("LOGICAL_(PROJECTION|AGGREGATE.*|WINDOW)")) noteOutputs(node);
         var operands = new ArrayList<SyntaxTree>();
         if (node.parts().containsKey("expression_class")) operands.addAll(node.list("children"));
         for (String each : List.of("expression", "left", "right", "input")) {
@@ -69,7 +89,16 @@ final class BoundPlan {
         }
         String name = operands.isEmpty() ? "" : name(node, operands.getFirst());
         operands.forEach(each -> callers.put(each.parts(), name));
-        return new Operation(name, operands, node, callers.getOrDefault(node.parts(), ""));
+        return new Operation(name, operands, node, callers.getOrDefault(node.parts(), ""), outputs.get(node.parts()));
+    }
+
+    private void noteOutputs(SyntaxTree step) {
+        int number = outputs.size();
+        List<SyntaxTree> columns = step.list("expressions");
+        for (int i = 0; i < columns.size(); i++) {
+            var output = new Output(number, i);
+            columns.get(i).all().forEach(each -> outputs.put(each.parts(), output));
+        }
     }
 
     private String name(SyntaxTree node, SyntaxTree operand) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeValue;
 import moldau.records.format.ValueTree;
@@ -18,8 +19,22 @@ import tools.jackson.core.JsonGenerator;
 /// Spells values as their [SqlType#carrier] takes them. A value fits its type, which [TypeSurvey] has found from the
 /// same records. Thread-safe.
 final class Cells {
+    private static final Pattern NAN_FIELD = Pattern.compile("\"([^\"]*+)\"\\s*:\\s*\"?NaN\\b");
+    /// Values that have data as their names must not fill the heap.
+    private static final int NAMES_MAX = 10_000;
+
     /// The fields in which a value was NaN.
     final Set<SqlType> withNaN = ConcurrentHashMap.newKeySet();
+    /// The names of the fields, at any level, that were NaN in a whole value.
+    final Set<String> withNaNInText = ConcurrentHashMap.newKeySet();
+
+    /// Returns the text of a whole value unchanged, and notes its NaNs.
+    String ofWhole(String text) {
+        if (text != null && text.contains("NaN") && withNaNInText.size() < NAMES_MAX) {
+            NAN_FIELD.matcher(text).results().forEach(each -> withNaNInText.add(each.group(1)));
+        }
+        return text;
+    }
 
     /// @param value as in a [ValueTree], which may be changed
     /// @return null, a `Boolean`, a `Long`, a `Double`, or the UTF-8 of a text

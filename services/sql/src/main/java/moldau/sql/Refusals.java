@@ -7,6 +7,7 @@ import static moldau.sql.BoundPlan.type;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
@@ -29,9 +30,12 @@ final class Refusals {
             "date_?(trunc|part|diff)|time_bucket|strftime|timezone|.*(year|quarter|month|week|day|dow|hour|minute).*");
     private static final Pattern HAS_OFFSET = Pattern.compile(":\\d\\d(\\.\\d+)? ?[-+](?![0:]+$)[\\d:]+$");
     private static final Pattern BEGINS_LIKE_JSON = Pattern.compile("[-\\d\"{\\[]|true$|false$|null$");
-    private static final Set<String> EQUALITIES = Set.of("COMPARE_EQUAL", "COMPARE_NOTEQUAL", "COMPARE_IN",
+    /// The texts of JSON that nobody would write for a number or a text.
+    private static final Pattern MEANT_AS_JSON = Pattern.compile("[\"{\\[]|true$|false$|null$");
+    static final Set<String> EQUALITIES = Set.of("COMPARE_EQUAL", "COMPARE_NOTEQUAL", "COMPARE_IN",
             "COMPARE_NOT_IN", "COMPARE_DISTINCT_FROM", "COMPARE_NOT_DISTINCT_FROM");
-    private static final Set<String> INTERPOLATING = Set.of("median", "quantile_cont", "mad");
+    /// The aggregates that cut their result to the places of a `DECIMAL`, and their further parameters.
+    static final Map<String, String> INTERPOLATING = Map.of("median", "", "mad", "", "quantile_cont", ", q");
     private static final Set<String> SUBSCRIPTS = Set.of("array_extract", "list_extract", "list_element");
 
     private Refusals() {}
@@ -66,6 +70,11 @@ final class Refusals {
                 && !TAKES_JSON_AS_TEXT.matcher(call.caller()).matches()) {
             throw mixed(call.first(), "would be converted to " + type(call.result()) + " unasked");
         }
+        // DuckDB joins a subquery to its outer query by `is not distinct from`, which must stay possible.
+        if (EQUALITIES.contains(call.name()) && !call.name().contains("DISTINCT") && type(call.first()).equals("JSON")
+                && call.operands().stream().noneMatch(Refusals::isMeantAsJson)) {
+            throw mixed(call.first(), "would be compared as JSON, in which 7, 7.0 and \"7\" differ");
+        }
         if (EQUALITIES.contains(call.name()) && call.first().is("OPERATOR_CAST")
                 && type(call.first()).equals("VARCHAR")) {
             SyntaxTree source = call.first().list("children").getFirst();
@@ -73,6 +82,11 @@ final class Refusals {
                     constant(each) instanceof String text && !BEGINS_LIKE_JSON.matcher(text).lookingAt());
             if (type(source).equals("JSON") && lacksQuotes) throw mixed(source, "keeps its quotes as VARCHAR");
         }
+    }
+
+    private static boolean isMeantAsJson(SyntaxTree value) {
+        return constant(value) instanceof String text ? MEANT_AS_JSON.matcher(text).lookingAt()
+                : value.child("qname").values("path").stream().anyMatch(each -> ("" + each).matches("->|.*json.*"));
     }
 
     private static void checkDecimal(Operation call) {
@@ -84,7 +98,7 @@ final class Refusals {
                     + " decimal places, because it meets a DECIMAL of 38 digits")
                     .hint("cast both", "NAME::decimal(38, " + scale(call.first()) + "), or NAME::double");
         }
-        if (INTERPOLATING.contains(call.name())) {
+        if (INTERPOLATING.containsKey(call.name())) {
             throw needsCast(call.name() + " would cut its result to the decimal places of " + named(call.first()))
                     .hint("write", "NAME::double");
         }
@@ -106,39 +120,15 @@ final class Refusals {
         }
     }
 
-    /// @param marked the plan in which texts with some times are `JSON`
-    static void checkSomeTimes(List<Operation> marked) {
-        marked.stream().flatMap(each -> ordered(each).stream()).filter(each -> holds(each, "JSON")).forEach(each -> {
-            throw needsCast(named(each) + " is text with times in it, and would be ordered as text")
-                    .hint("for its times", "try_cast(NAME as timestamptz), which is NULL for other texts")
-                    .hint("for the order of texts", "NAME::varchar");
-        });
+    static Failure ofTimeTexts(String field) {
+        return needsCast("'" + Printable.escape(field) + "' is text with times in it, and the order of these texts is"
+                        + " not that of the times")
+                .hint("for its times", "try_cast(NAME as timestamptz), which is NULL for other texts")
+                .hint("for the order of texts", "NAME::varchar");
     }
 
-    /// DuckDB counts NaN as above all numbers. A query may show such a field, but to compute with it, it must say what
-    /// NaN is to mean.
-    ///
-    /// @param marked the plan in which the fields with NaN are `FLOAT`, a type that no column has otherwise
-    static boolean computesWithNaN(List<Operation> marked) {
-        return marked.stream().anyMatch(each -> ordered(each).stream().anyMatch(it -> holds(it, "FLOAT"))
-                || each.name().endsWith(BoundPlan.CAST) && holds(each.first(), "FLOAT")
-                        && !holds(each.result(), "FLOAT") && !type(each.result()).matches("VARCHAR|JSON"));
-    }
-
-    /// @param marked as for [#computesWithNaN]
-    static boolean testsForNaN(List<Operation> marked) {
-        return marked.stream().filter(each -> each.name().matches("isnan|isfinite") || EQUALITIES.contains(each.name())
-                        && each.operands().stream().anyMatch(it -> "nan".equalsIgnoreCase("" + constant(it))))
-                .anyMatch(each -> each.result().all().anyMatch(it -> type(it).equals("FLOAT")));
-    }
-
-    static Failure ofNaN(String field) {
-        return needsCast(Printable.escape(field) + " has NaN, which SQL counts as above all numbers, and which makes a"
-                + " sum NaN")
-                .hint("to leave it out", "nullif(NAME, 'NaN'), or where not isnan(NAME)");
-    }
-
-    private static List<SyntaxTree> ordered(Operation call) {
+    /// The operands by whose order an operation goes.
+    static List<SyntaxTree> ordered(Operation call) {
         if (ORDERS_BY_SECOND.matcher(call.name()).matches()) return call.operands().subList(1, 2);
         return ORDERS.matcher(call.name()).matches() ? call.operands() : List.of();
     }
@@ -147,8 +137,22 @@ final class Refusals {
         return withCasts(needsCast(named(value) + " is JSON, as a field with values of several types is, and " + harm));
     }
 
+    /// Adds the casts that may help where DuckDB finds that types do not fit.
+    ///
+    /// @param cause DuckDB's message, which names these types
+    static Failure withCastsFor(String cause, Failure failure) {
+        if (cause.contains("JSON")) return withCasts(failure);
+        if (!cause.startsWith("Binder Error")) return failure;
+        if (cause.contains("_NS")) return failure.hint("for a time with nanoseconds", "NAME::timestamptz");
+        if (cause.contains("VARCHAR")) {
+            return failure.hint("for a text, or a field that has only nulls", "NAME::timestamptz, or NAME::double");
+        }
+        return cause.contains("DATE") || cause.contains("TIMESTAMP")
+                ? failure.hint("for a time as the record's text", "(_value->>'NAME')") : failure;
+    }
+
     /// Adds the ways from JSON to another type.
-    static Failure withCasts(Failure failure) {
+    private static Failure withCasts(Failure failure) {
         return failure.hint("for the numbers of JSON", "try_cast(NAME as double), which is NULL for other values")
                 .hint("for its times", "try_cast(NAME as timestamptz)")
                 .hint("for its text", "(NAME->>'$')");

@@ -65,7 +65,7 @@ final class RowMaker implements RecordReader {
                     case PARTITION -> (long) partition.partition();
                     case OFFSET -> at.offset();
                     case KEY -> whole(column, values.key(record));
-                    case VALUE -> whole(column, values.value(record));
+                    case VALUE -> whole(column, cells.ofWhole(values.value(record)));
                     case HEADERS -> whole(column, headers(at.headers()));
                 };
             } catch (IllegalArgumentException e) {

@@ -25,8 +25,8 @@ sealed interface SqlType {
     /// @param field the dotted path, by which [Cells] tells where it has met NaN
     record Real(String field) implements SqlType {}
 
-    /// `VARCHAR` with times among its texts. The order of texts is not that of times.
-    record SomeTimes() implements SqlType {}
+    /// `VARCHAR` with times among its texts. The order of texts need not be that of times.
+    record SomeTimes(String field, TimeTexts texts) implements SqlType {}
 
     record ListOf(SqlType element) implements SqlType {}
 

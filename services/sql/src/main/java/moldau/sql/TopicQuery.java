@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Printable;
@@ -14,12 +16,13 @@ import moldau.base.Spelling;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.sql.BoundPlan.Operation;
+import moldau.sql.SqlType.SomeTimes;
 
 /// Runs one query, as it was written, over the topics that it names. Its columns get their types first. The result is
 /// stored and checked, so that a failing query prints nothing.
 public final class TopicQuery implements AutoCloseable {
-    /// The aggregates that cut their result to the places of a `DECIMAL`, and their further parameters.
-    private static final Map<String, String> INTERPOLATING = Map.of("median", "", "quantile_cont", ", q");
+    private static final Pattern MISSING_FIELD =
+            Pattern.compile("(?:Referenced column|Referenced table|Could not find key|column named) \"([^\"]*)");
 
     private final LockedDatabase database;
     private final TopicSource source;
@@ -45,12 +48,12 @@ public final class TopicQuery implements AutoCloseable {
             query = SyntaxTree.parse(database, sql);
             openTables();
             interpolateDecimalsAsDoubles();
-            Refusals.check(planMarking(_ -> false));
-            if (leaves().anyMatch(SqlType.SomeTimes.class::isInstance)) {
-                Refusals.checkSomeTimes(planMarking(SqlType.SomeTimes.class::isInstance));
-            }
+            completeTypes();
+            List<Operation> plan = planMarking(_ -> false);
+            Refusals.check(plan);
+            checkTimeTexts();
             store(isForParquet);
-            checkNaN();
+            checkNaN(plan);
             return new QueryResult(database, rowBytes());
         } catch (SQLException e) {
             tables.forEach(TopicTable::checkReaders);
@@ -103,7 +106,7 @@ public final class TopicQuery implements AutoCloseable {
     /// DuckDB's median of the decimals 0.1 and 0.2 is 0.1. An overload gives 0.15, as PostgreSQL does. A macro takes
     /// no `filter`, `distinct` or `order by`, so a query that has them does without, and meets [Refusals].
     private void interpolateDecimalsAsDoubles() throws SQLException {
-        for (var each : INTERPOLATING.entrySet()) {
+        for (var each : Refusals.INTERPOLATING.entrySet()) {
             List<SyntaxTree> calls = query.all().filter(it -> it.function().equals(each.getKey())).toList();
             boolean arePlain = calls.stream().allMatch(it -> it.child("filter").isEmpty()
                     && it.child("filter_expr").isEmpty() && !it.text("distinct").equals("true")
@@ -126,16 +129,38 @@ public final class TopicQuery implements AutoCloseable {
         if (isForParquet) parquet.writeTable(QueryResult.TABLE, rowBytes());
     }
 
-    /// Only the run shows which fields have NaN. They are first tried together, because most queries only show them.
-    private void checkNaN() throws SQLException {
-        List<SqlType> fields = tables.stream().flatMap(each -> each.withNaN().stream()).toList();
-        if (fields.isEmpty() || !Refusals.computesWithNaN(planMarking(fields::contains))) return;
-        for (SqlType each : fields) {
-            List<Operation> plan = planMarking(each::equals);
-            if (Refusals.computesWithNaN(plan) && !Refusals.testsForNaN(plan)) {
-                throw Refusals.ofNaN(((SqlType.Real) each).field());
-            }
+    /// A field may be missing from a sample, or have only nulls there, which makes it `VARCHAR`. A query must not fail
+    /// for that. A name that looks like a typing error is not worth reading a whole topic.
+    private void completeTypes() throws SQLException {
+        List<TopicTable> sampled = tables.stream().filter(TopicTable::isSampled).toList();
+        if (sampled.isEmpty()) return;
+        for (TopicTable each : tables) each.createViewForPlan(_ -> false);
+        String cause = firstLine(BoundPlan.error(database, sql));
+        Matcher missing = MISSING_FIELD.matcher(cause);
+        if (missing.find() ? suggestions(missing.group(1)).isEmpty() : cause.contains("VARCHAR")) {
+            sampled.forEach(TopicTable::findTypesOfAllRecords);
         }
+    }
+
+    /// The fields are first tried together, because most queries only show them.
+    private void checkTimeTexts() throws SQLException {
+        List<SomeTimes> fields = leaves().filter(SomeTimes.class::isInstance).map(SomeTimes.class::cast).toList();
+        if (fields.isEmpty() || !TimeTexts.mixed().areMisorderedBy(planMarking(fields::contains))) return;
+        for (SomeTimes each : fields) {
+            if (!each.texts().areMisorderedBy(planMarking(each::equals))) continue;
+            // The query may compare the field with one that is spelled alike.
+            List<Operation> plan = planMarking(
+                    type -> type.equals(each) || type instanceof SomeTimes it && it.texts().isLike(each.texts()));
+            if (each.texts().areMisorderedBy(plan)) throw Refusals.ofTimeTexts(each.field());
+        }
+    }
+
+    /// Only the run shows which fields have NaN. They too are first tried together.
+    private void checkNaN(List<Operation> plan) throws SQLException {
+        tables.forEach(table -> table.withNaNInText().forEach(each -> NaNUses.checkExtracted(each, plan)));
+        List<SqlType> fields = tables.stream().flatMap(each -> each.withNaN().stream()).toList();
+        if (fields.isEmpty() || !NaNUses.computes(planMarking(fields::contains))) return;
+        for (SqlType each : fields) NaNUses.checkColumn(((SqlType.Real) each).field(), planMarking(each::equals));
     }
 
     /// Binds the query with stand-ins for some fields' types, to see what it does with these fields. Nothing runs.
@@ -150,14 +175,23 @@ public final class TopicQuery implements AutoCloseable {
 
     private Failure explained(SQLException e) {
         Failure failure = database.explained(e);
-        String cause = e.getMessage().lines().findFirst().orElse("");
-        if (cause.contains("Referenced column") || cause.contains("Could not find key")) {
-            tables.forEach(each -> each.explainMissing(failure));
+        String cause = firstLine(e.getMessage());
+        Matcher missing = MISSING_FIELD.matcher(cause);
+        if (missing.find()) {
+            suggestions(missing.group(1)).forEach(each -> failure.hint("did you mean", TopicTable.quoted(each)));
             return failure.hint("to see the columns", "describe TOPIC")
                     .hint("for a field that may be absent", "_value->>'$.NAME.PART'")
                     .hint("text needs single quotes", "country = 'DE'");
         }
-        return cause.contains("JSON") ? Refusals.withCasts(failure) : failure;
+        return Refusals.withCastsFor(cause, failure);
+    }
+
+    private List<String> suggestions(String misspelt) {
+        return tables.stream().map(each -> each.nearestField(misspelt)).filter(each -> !each.isEmpty()).toList();
+    }
+
+    private static String firstLine(String message) {
+        return message.lines().findFirst().orElse("");
     }
 
     /// About how large a row of the result is, if it has all that was read of a record of each topic.

@@ -15,7 +15,6 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.base.Spelling;
-import moldau.base.failure.Failure;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
@@ -38,7 +37,9 @@ final class TopicTable implements AutoCloseable {
     private final Cells cells = new Cells();
     private final TopicScan scan;
     private final TypeSurvey survey;
+    private final List<Slice> whole;
     private List<Slice> slices;
+    private boolean isSampled;
 
     /// Reads the records for their types.
     TopicTable(LockedDatabase database, TopicSource source, String topic, QueryNames names, ScanBounds bounds)
@@ -47,10 +48,10 @@ final class TopicTable implements AutoCloseable {
         this.source = source;
         this.topic = topic;
         this.names = names;
-        List<Slice> whole = source.whole(topic, bounds);
+        whole = source.whole(topic, bounds);
         slices = source.within(whole, bounds);
         survey = new TypeSurvey(source.values(topic), names.columns());
-        if (names.columns() != FieldSelection.NONE) findTypes(whole, bounds.rowsMax);
+        if (names.columns() != FieldSelection.NONE) findTypes(bounds.rowsMax);
         addColumns();
         scan = new TopicScan(source, columns, Slice.inPieces(slices, database.threads()), bounds.timesMs,
                 wanted -> new RowMaker(wanted, names, source.values(topic), cells));
@@ -61,7 +62,7 @@ final class TopicTable implements AutoCloseable {
 
     /// A large topic gets its types from its newest records and from all that the query reads, so that a query about
     /// the last hour need not read a year.
-    private void findTypes(List<Slice> whole, long rowsMax) {
+    private void findTypes(long rowsMax) {
         if (whole.stream().mapToLong(Slice::size).sum() <= SMALL_TOPIC_OFFSETS) {
             survey(whole);
         } else {
@@ -71,8 +72,20 @@ final class TopicTable implements AutoCloseable {
             else if (!heads.equals(slices)) survey(slices);
             survey(whole.stream().filter(each -> !slices.contains(each)).limit(NEWEST_PARTITIONS)
                     .map(each -> each.last(NEWEST_OFFSETS)).toList());
+            isSampled = !slices.equals(whole);
         }
         if (survey.declared.isEmpty()) survey.declare(source.values(topic).registered());
+    }
+
+    /// Whether its types are those of only some records.
+    boolean isSampled() {
+        return isSampled;
+    }
+
+    void findTypesOfAllRecords() {
+        survey(whole);
+        columns.clear();
+        addColumns();
     }
 
     /// Each thread takes a run of the pieces. Their findings are added in order, so the fields keep that of the log.
@@ -161,17 +174,19 @@ final class TopicTable implements AutoCloseable {
         return leaves().filter(cells.withNaN::contains).toList();
     }
 
-    /// Suggests fields for a misspelt one. DuckDB cannot, because the view has only the fields that the query names.
-    void explainMissing(Failure failure) {
-        List<Slice> newest = slices.stream().limit(1).map(each -> each.last(NEWEST_OFFSETS)).toList();
-        List<String> known = List.copyOf(surveyed(newest, FieldSelection.ALL).type().fields().keySet());
-        for (String each : names.columns().names()) {
-            String nearest = known.stream().noneMatch(each::equalsIgnoreCase) ? Spelling.to(each, known) : "";
-            if (!nearest.isEmpty()) failure.hint("did you mean", quoted(nearest));
-        }
+    Set<String> withNaNInText() {
+        return cells.withNaNInText;
     }
 
-    private static String quoted(String name) {
+    /// The field that a misspelt name may mean, or an empty text. DuckDB cannot tell, because the view has only the
+    /// fields that the query names.
+    String nearestField(String name) {
+        List<Slice> newest = slices.stream().limit(1).map(each -> each.last(NEWEST_OFFSETS)).toList();
+        List<String> known = List.copyOf(surveyed(newest, FieldSelection.ALL).type().fields().keySet());
+        return known.stream().anyMatch(name::equalsIgnoreCase) ? "" : Spelling.to(name, known);
+    }
+
+    static String quoted(String name) {
         return Printable.escape(LockedDatabase.identifier(name));
     }
 

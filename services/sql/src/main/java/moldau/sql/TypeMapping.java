@@ -55,7 +55,8 @@ final class TypeMapping {
             case ValueType.Simple.INT32, ValueType.Simple.INT64 -> Simple.BIGINT;
             case ValueType.Simple.FLOAT, ValueType.Simple.DOUBLE ->
                     survey.extreme.contains(path) ? Simple.JSON : new SqlType.Real(path);
-            case ValueType.Simple.TEXT -> survey.withTimes.contains(path) ? new SqlType.SomeTimes() : Simple.VARCHAR;
+            case ValueType.Simple.TEXT -> survey.texts.get(path) instanceof TimeTexts texts && texts.hasTimestamps()
+                    ? new SqlType.SomeTimes(path, texts) : Simple.VARCHAR;
             case ValueType.Simple.BYTES, ValueType.Simple.UNKNOWN -> Simple.VARCHAR;
             case ValueType.Decimal(int precision, int scale) -> precision > DIGITS_MAX ? Simple.JSON
                     : new SqlType.Decimal(precision > DIGITS_USUAL ? DIGITS_MAX : DIGITS_USUAL, scale);
@@ -67,7 +68,7 @@ final class TypeMapping {
                     ? Simple.JSON : new SqlType.Struct(members(struct, new HashSet<>(), path + ".", depth));
             case ValueType.Mixed mixed -> mixed.branches().stream()
                     .allMatch(each -> each == ValueType.Simple.TEXT || each instanceof ValueType.Time)
-                    ? new SqlType.SomeTimes() : Simple.JSON;
+                    ? new SqlType.SomeTimes(path, TimeTexts.mixed()) : Simple.JSON;
         };
     }
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,8 +42,8 @@ final class TypeSurvey implements RecordReader {
     /// The dotted paths at which a number has more digits than a double, or a time is beyond those nanoseconds. A
     /// type does not tell that.
     final Set<String> extreme = new HashSet<>();
-    /// The paths at which a schema declares a text, and a value is a timestamp.
-    final Set<String> withTimes = new HashSet<>();
+    /// By the paths of texts. A field that a schema declares as a text stays one, even if all its values are times.
+    final Map<String, TimeTexts> texts = new HashMap<>();
     /// What the schemas of the records declare.
     final Set<Struct> declared = new LinkedHashSet<>();
     private final TopicValues values;
@@ -133,7 +134,7 @@ final class TypeSurvey implements RecordReader {
     void add(TypeSurvey other) {
         keep(TypeInference.common(type, other.type));
         extreme.addAll(other.extreme);
-        withTimes.addAll(other.withTimes);
+        other.texts.forEach((path, each) -> texts.merge(path, each, TimeTexts::addAll));
         declared.addAll(other.declared);
         rows += other.rows;
     }
@@ -160,9 +161,8 @@ final class TypeSurvey implements RecordReader {
             case ValueType.ListOf list when value instanceof List<?> all ->
                     all.forEach(each -> note(each, list.element()));
             case Simple.TEXT -> {
-                if (value instanceof String text && TimeValue.parse(text) instanceof TimeValue time
-                        && time.kind() != TimeValue.Kind.DATE) {
-                    withTimes.add(String.join(".", path));
+                if (value instanceof String text) {
+                    texts.computeIfAbsent(String.join(".", path), _ -> new TimeTexts()).add(text);
                 }
             }
             default -> {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.common.serialization.StringSerializer;
@@ -51,6 +52,11 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
                 select list_max(o.l) from prices => refused: M-2082
                 from prices a join prices b on a.price < b.price => refused: M-2082
                 from prices where _offset < 2 and price = 120 => refused: converted to INTEGER
+                from prices where price = '9' => refused: compared as JSON
+                from prices where price in ('9', 'n/a') => refused: compared as JSON
+                from prices a join prices b on a.price = b._key => refused: compared as JSON
+                select count(*) from prices where price = '"n/a"' or (_value->'x') = '1' => [2]
+                select (select count(*) where a.price is not null) from prices a limit 1 => [1]
                 from prices where price like 'n%' => refused: M-2082
                 from prices where price::varchar <> 'n/a' => refused: keeps its quotes
                 select x[1] from prices => refused: count from 0
@@ -89,8 +95,53 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
                 select max(t) from heat where not isnan(t) => [120.5]
                 select count(*) from heat where t > 100 => refused: t has NaN
                 select count(*) from (select t * o.g x from heat) where x > 100 => refused: t has NaN
+                select count(*) filter (isnan(t)), count(*) filter (t > 100) from heat => refused: t has NaN
+                select count(*) filter (isnan(t)), max(t) filter (not isnan(t)) from heat => [1,120.5]
+                select max(x) from (select nullif(t, 'NaN') x from heat) => [120.5]
+                from heat where (_value->>'$.o.f')::double > 100 => refused: f has NaN
                 select sum(t) from heat => refused: nullif
                 select max(o.f) from heat where isfinite(t) or true => refused: o.f has NaN""");
+    }
+
+    @Test
+    void aBareNaNIsNotTakenOutOfAWholeValueAsANumber() {
+        fill("frames", "{\"t\": NaN, \"at\": 1}\n{\"t\": 120.5, \"at\": 2}\n");
+
+        assertAnswers("""
+                select count(*) from frames where (_value->>'t')::double > 100 => refused: t has NaN
+                select count(*) from frames where nullif((_value->>'t')::double, 'NaN') > 100 => [1]
+                select sum((_value->>'at')::double), min(_value->>'t') from frames => [3.0,'120.5']""");
+    }
+
+    @Test
+    void declaredTextsAreOrderedWhereThatIsTheOrderOfTheirTimes() throws IOException {
+        String fields = Stream.of("py", "due", "java", "daily", "zones", "unset")
+                .map("{\"name\":\"%s\",\"type\":\"string\"}"::formatted).collect(Collectors.joining(","));
+        register("stamps-value", "stamps.avsc", "{\"type\":\"record\",\"name\":\"S\",\"fields\":[" + fields + "]}");
+        fill("stamps", """
+                {"py":"2026-03-01T12:00:00.500000+00:00","due":"2026-03-01T12:00:00+00:00",\
+                "java":"2026-03-01T12:00:00.500Z","daily":"2026-03-01 00:00:00","zones":"2026-03-01T12:00:00+02:00",\
+                "unset":""}
+                {"py":"2026-03-01T12:00:00+00:00","due":"2026-03-02T12:00:00+00:00","java":"2026-03-01T12:00:00Z",\
+                "daily":"2026-03-02 00:00:00","zones":"2026-03-01T11:00:00+00:00","unset":"2026-03-01T12:00:00Z"}
+                """, "--encode");
+
+        assertAnswers("""
+                select _offset from stamps where py > '2026-03-01' order by py => [1][0]
+                select _offset from stamps where py > due => [0]
+                select _offset from stamps where py <= '2026-03-01T12:00:00+00:00' => [1]
+                select count(*) from stamps where java >= '2026-03-01T12:00' and java < '2026-04' => [2]
+                select max(daily) from stamps where daily >= '2026-03-01' => ['2026-03-02 00:00:00']
+                select _offset from stamps order by java::timestamptz => [1][0]
+                from stamps order by java => refused: 'java' is text with times
+                from stamps order by zones => refused: 'zones' is text with times
+                from stamps where unset < '2026-01-01' => refused: 'unset' is text with times
+                from stamps where daily between '2026-03-01' and '2026-03-02' => refused: M-2082
+                from stamps where py >= '2026-03-01 13:00' => refused: M-2082
+                from stamps where py >= '2026-03-01T13:00:00+02:00' => refused: M-2082
+                from stamps where py > daily => refused: M-2082
+                from stamps where py > now() => refused: NAME::timestamptz
+                select left(py::timestamptz, 7) from stamps => refused: _value->>'NAME'""");
     }
 
     @Test
@@ -101,6 +152,7 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
                 select sum(p) = 0.3, avg(p), sum(p / 4) > 0.0749, max(big * big) from money \
                 => [true,0.15,true,999999999999980000000000.0001]
                 select round(median(p), 9), round(quantile_cont(p, 0.25), 9) from money => [0.15,0.125]
+                select round(mad(p), 9) from money => [0.05]
                 select median(_offset), median(date '2026-01-01')::date from money => [0.5,'2026-01-01']
                 select if(p > 0.1, p * 1.19, p) from money => [0.100][0.238]
                 select max from (summarize money) where column_name = 'p' => ['0.2']
@@ -147,10 +199,15 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
 
     @Test
     void aLargeTopicIsReadOnlyAsFarAsAQueryNeeds() {
-        fill("large", joined(30_000, "\n", i -> i == 15_000 ? "{\"n\":0.5,\"rare\":7}" : "{\"n\":1}"));
+        fill("large", joined(30_000, "\n", i -> i == 15_000 ? "{\"n\":0.5,\"rare\":7}"
+                : i == 0 ? "{\"n\":1,\"rare\":null}" : "{\"n\":1}"));
 
         assertEquals("[29999.5,7]", cells("select sum(n), max(rare) from large"));
         assertEquals("['DECIMAL(28,1)']['BIGINT']", cells("select column_type from (describe large) offset 4"));
+        assertAnswers("""
+                select sum(rare) from large where _offset < 5 => [null]
+                select count(*) from large l where _offset between 1 and 5 and l.rare > 1 => [0]
+                select count(absent) from large where _offset < 5 => refused: describe TOPIC""");
         for (String each : new String[] {"from large limit 5", "select n from large where _offset <= 4"}) {
             assertEquals("% large: records read: 5\n% large: records read for their types: 1005\n",
                     say("", "sql", each, "--stats").err());
