@@ -5,9 +5,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Predicate;
-import moldau.base.Printable;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /// Writes a query's result as Parquet, into the database's temporary directory.
 final class ParquetResult {
@@ -20,6 +20,8 @@ final class ParquetResult {
     /// A table needs blocks of memory for each scalar field, so a result with more is not stored in one.
     private static final int STORED_FIELDS_MAX = 300;
     private static final String DECIMAL = "decimal(38, 0)";
+    /// The group is a quoted name, which may have that word too.
+    private static final Pattern INTERVAL = Pattern.compile("(\"[^\"]*\")|\\bINTERVAL\\b");
 
     private final LockedDatabase database;
     private final long fields;
@@ -34,59 +36,53 @@ final class ParquetResult {
         return database.directory().resolve("result.parquet");
     }
 
-    /// Whether a query's rows are to be written while it runs. Intervals need a table, to be compared with the file.
-    boolean isWide(String query) throws SQLException {
-        return fields > STORED_FIELDS_MAX && columns("(" + query + ")", type -> type.contains("INTERVAL")).isEmpty();
+    /// Whether a query's rows are to be written while it runs.
+    boolean isWide() {
+        return fields > STORED_FIELDS_MAX;
     }
 
     /// @param rowBytes about how large the rows' texts are
     void writeTable(String table, long rowBytes) throws SQLException {
         long bytes = Math.max(1, Math.max(rowBytes, fields * CELL_BYTES));
-        write(withIntegers(table, true),
+        write(portable(table, true),
                 Math.clamp(database.bytesPerThread() / GROUP_COPIES / bytes, SliceReader.ROWS_MAX, GROUP_ROWS_MAX));
-        for (String each : columns(table, type -> type.contains("INTERVAL"))) checkIntervals(table, each);
-    }
-
-    /// An interval of Parquet has only milliseconds, and DuckDB cuts off the rest.
-    private void checkIntervals(String table, String column) throws SQLException {
-        String changed = database.value("select 1 from " + table + " a positional join read_parquet("
-                + LockedDatabase.literal(file(database).toString()) + ") b where a." + column + " <> b." + column
-                + " limit 1");
-        if (changed == null) return;
-        throw Refusals.needsCast("Parquet cannot hold the intervals of " + Printable.escape(column) + " exactly")
-                .hint("for their microseconds", "epoch_us(NAME)");
-    }
-
-    /// The quoted names of the columns that have such a type.
-    private List<String> columns(String rows, Predicate<String> hasType) throws SQLException {
-        var names = new ArrayList<String>();
-        try (Statement statement = database.connection().createStatement()) {
-            ResultSet columns = statement.executeQuery("describe from " + rows);
-            while (columns.next()) {
-                if (hasType.test(columns.getString(2))) names.add(LockedDatabase.identifier(columns.getString(1)));
-            }
-        }
-        return names;
     }
 
     /// Writes the rows while the query runs, in the smallest row groups.
     void writeQuery(String query) throws SQLException {
-        write(withIntegers("(" + query + ")", false), SliceReader.ROWS_MAX);
+        write(portable("(" + query + ")", false), SliceReader.ROWS_MAX);
     }
 
-    /// Parquet has no integers of 128 bits, which DuckDB gives every sum, and would store them as doubles.
+    /// Casts the columns that Parquet would not hold. It has no integers of 128 bits, which DuckDB gives every sum, and
+    /// would store them as doubles. Its intervals have no sign and only milliseconds, pandas reads them as bytes, and
+    /// polars refuses the whole file, so they become texts.
     ///
-    /// @param isStored whether the rows can be read twice, to see if 64 bits hold them
-    private String withIntegers(String rows, boolean isStored) throws SQLException {
+    /// @param isStored whether the rows can be read twice, to see if 64 bits hold their integers
+    private String portable(String rows, boolean isStored) throws SQLException {
         var casts = new ArrayList<String>();
-        for (String each : columns(rows, "HUGEINT"::equals)) {
-            for (String type : isStored ? List.of("bigint", DECIMAL) : List.of(DECIMAL)) {
-                if (isStored && !holdsAll(type, each, rows)) continue;
-                casts.add(each + "::" + type + " as " + each);
-                break;
-            }
+        for (var each : types(rows).entrySet()) {
+            String column = each.getKey();
+            String type = each.getValue().equals("HUGEINT") ? integerType(column, rows, isStored)
+                    : INTERVAL.matcher(each.getValue()).replaceAll(it -> it.group(1) == null ? "VARCHAR" : "$1");
+            if (!type.equals(each.getValue())) casts.add(column + "::" + type + " as " + column);
         }
         return casts.isEmpty() ? rows : "(select * replace (" + String.join(", ", casts) + ") from " + rows + ")";
+    }
+
+    /// By the quoted names of the columns.
+    private Map<String, String> types(String rows) throws SQLException {
+        var types = new LinkedHashMap<String, String>();
+        try (Statement statement = database.connection().createStatement()) {
+            ResultSet columns = statement.executeQuery("describe from " + rows);
+            while (columns.next()) types.put(LockedDatabase.identifier(columns.getString(1)), columns.getString(2));
+        }
+        return types;
+    }
+
+    private String integerType(String column, String rows, boolean isStored) throws SQLException {
+        if (!isStored) return DECIMAL;
+        if (holdsAll("bigint", column, rows)) return "bigint";
+        return holdsAll(DECIMAL, column, rows) ? DECIMAL : "HUGEINT";
     }
 
     private boolean holdsAll(String type, String column, String table) throws SQLException {

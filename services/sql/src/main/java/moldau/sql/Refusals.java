@@ -64,7 +64,8 @@ final class Refusals {
 
     private static void checkJson(Operation call) {
         for (SyntaxTree each : ordered(call)) {
-            if (holds(each, "JSON")) throw mixed(each, "would be ordered as text");
+            if (!holds(each, "JSON")) continue;
+            throw mixed(each, "would be ordered as text").hint("to leave it out", "select * exclude (NAME)");
         }
         if (call.name().equals(BoundPlan.IMPLICIT_CAST) && type(call.first()).equals("JSON")
                 && !TAKES_JSON_AS_TEXT.matcher(call.caller()).matches()) {
@@ -72,7 +73,7 @@ final class Refusals {
         }
         // DuckDB joins a subquery to its outer query by `is not distinct from`, which must stay possible.
         if (EQUALITIES.contains(call.name()) && !call.name().contains("DISTINCT") && type(call.first()).equals("JSON")
-                && call.operands().stream().noneMatch(Refusals::isMeantAsJson)) {
+                && !areMeantAsJson(call.operands())) {
             throw mixed(call.first(), "would be compared as JSON, in which 7, 7.0 and \"7\" differ");
         }
         if (EQUALITIES.contains(call.name()) && call.first().is("OPERATOR_CAST")
@@ -84,9 +85,12 @@ final class Refusals {
         }
     }
 
-    private static boolean isMeantAsJson(SyntaxTree value) {
-        return constant(value) instanceof String text ? MEANT_AS_JSON.matcher(text).lookingAt()
-                : value.child("qname").values("path").stream().anyMatch(each -> ("" + each).matches("->|.*json.*"));
+    /// Whether the query spells one of these values as JSON, or gets each of them from a function of JSON.
+    private static boolean areMeantAsJson(List<SyntaxTree> values) {
+        return values.stream().anyMatch(each -> constant(each) instanceof String it
+                        && MEANT_AS_JSON.matcher(it).lookingAt())
+                || values.stream().allMatch(each -> each.child("qname").values("path").stream()
+                        .anyMatch(name -> ("" + name).matches("->|.*json.*")));
     }
 
     private static void checkDecimal(Operation call) {

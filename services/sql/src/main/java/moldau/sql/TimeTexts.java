@@ -6,6 +6,7 @@ import static moldau.sql.BoundPlan.type;
 
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ import moldau.sql.BoundPlan.Operation;
 /// How the texts of one field spell times. DuckDB orders them as texts, which is right only if they are spelled alike.
 final class TimeTexts {
     private static final int DATE_LENGTH = 10;
+    private static final int YEAR_DAYS_MAX = 366;
     /// A year, a month, a day or a time without a zone.
     private static final Pattern BEGINNING = Pattern.compile("\\d{4}(-\\d\\d){0,2}([T ][\\d:.]+)?");
     private static final Pattern UTC = Pattern.compile("| ?(Z|UTC|\\+[0:]+)");
@@ -31,9 +33,9 @@ final class TimeTexts {
     }
 
     private final Set<Spelling> spellings = new HashSet<>();
+    /// The days, as [#dayOf] counts them, whose very beginning is among the times.
+    private final BitSet midnights = new BitSet();
     private boolean hasOthers;
-    private boolean hasDates;
-    private boolean hasMidnight;
 
     /// Those of a field that has times and other texts.
     static TimeTexts mixed() {
@@ -44,21 +46,22 @@ final class TimeTexts {
 
     void add(String text) {
         OffsetDateTime time = TimeText.keepingOffset(text);
-        if (time == null) {
+        if (time == null || TimeText.isDate(text)) {
             hasOthers = true;
-        } else if (TimeText.isDate(text)) {
-            hasDates = true;
-        } else {
-            spellings.add(Spelling.of(text));
-            hasMidnight |= time.toLocalTime().equals(LocalTime.MIDNIGHT);
+            return;
         }
+        spellings.add(Spelling.of(text));
+        if (time.toLocalTime().equals(LocalTime.MIDNIGHT)) midnights.set(dayOf(time));
+    }
+
+    private static int dayOf(OffsetDateTime time) {
+        return time.getYear() * YEAR_DAYS_MAX + time.getDayOfYear();
     }
 
     TimeTexts addAll(TimeTexts other) {
         spellings.addAll(other.spellings);
         hasOthers |= other.hasOthers;
-        hasDates |= other.hasDates;
-        hasMidnight |= other.hasMidnight;
+        midnights.or(other.midnights);
         return this;
     }
 
@@ -96,8 +99,7 @@ final class TimeTexts {
     }
 
     private boolean haveOneZone() {
-        return !hasOthers && !hasDates
-                && spellings.stream().map(each -> each.separator + each.zone).distinct().count() == 1;
+        return !hasOthers && spellings.stream().map(each -> each.separator + each.zone).distinct().count() == 1;
     }
 
     /// A letter is above the digits, so `12:00:00Z` would come after `12:00:00.5Z`.
@@ -114,7 +116,10 @@ final class TimeTexts {
         if (!haveOneZone() || !BEGINNING.matcher(bound).matches()) return false;
         Spelling own = spellings.iterator().next();
         if (!UTC.matcher(own.zone).matches()) return false;
-        if (bound.length() <= DATE_LENGTH) return isHalfOpen || !hasMidnight;
+        if (bound.length() <= DATE_LENGTH) {
+            return isHalfOpen || TimeText.keepingOffset(bound) instanceof OffsetDateTime day
+                    && !midnights.get(dayOf(day));
+        }
         return isHalfOpen && bound.charAt(DATE_LENGTH) == own.separator
                 && spellings.stream().allMatch(each -> bound.length() <= each.length);
     }

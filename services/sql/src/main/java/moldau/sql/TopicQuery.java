@@ -121,7 +121,7 @@ public final class TopicQuery implements AutoCloseable {
         for (TopicTable each : tables) each.createView();
         String rows = "from query(" + LockedDatabase.literal(sql) + ")";
         var parquet = new ParquetResult(database, leaves().count());
-        if (isForParquet && parquet.isWide(rows)) {
+        if (isForParquet && parquet.isWide()) {
             parquet.writeQuery(rows);
             return;
         }

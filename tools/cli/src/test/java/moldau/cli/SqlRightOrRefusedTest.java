@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -55,7 +59,8 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
                 from prices where price = '9' => refused: compared as JSON
                 from prices where price in ('9', 'n/a') => refused: compared as JSON
                 from prices a join prices b on a.price = b._key => refused: compared as JSON
-                select count(*) from prices where price = '"n/a"' or (_value->'x') = '1' => [2]
+                select count(*) from prices where price = '"n/a"' or (_value->'x') = (_value->'x') => [3]
+                from prices where _headers.tries = '7' => refused: compared as JSON
                 select (select count(*) where a.price is not null) from prices a limit 1 => [1]
                 from prices where price like 'n%' => refused: M-2082
                 from prices where price::varchar <> 'n/a' => refused: keeps its quotes
@@ -132,6 +137,7 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
                 select _offset from stamps where py <= '2026-03-01T12:00:00+00:00' => [1]
                 select count(*) from stamps where java >= '2026-03-01T12:00' and java < '2026-04' => [2]
                 select max(daily) from stamps where daily >= '2026-03-01' => ['2026-03-02 00:00:00']
+                select _offset from stamps where daily > '2026-02-28' and daily <= '2026-03-03' => [0][1]
                 select _offset from stamps order by java::timestamptz => [1][0]
                 from stamps order by java => refused: 'java' is text with times
                 from stamps order by zones => refused: 'zones' is text with times
@@ -179,11 +185,18 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
     }
 
     @Test
-    void parquetTakesAnIntervalOnlyIfItHoldsIt() {
+    void parquetHasIntervalsAsExactTexts() throws SQLException {
         String file = directory.resolve("spans.parquet").toString();
 
-        ok("", "sql", "select interval 90 minutes i, {'a': interval '1 ms'} s", "--file", file);
-        assertTrue(say("", "sql", "select {'a': interval '1500 us'} s", "--file", file).err().contains("epoch_us"));
+        ok("", "sql", "select -interval 90 minutes i, {'INTERVAL': [interval '1500 us']} s", "--file", file);
+
+        try (Connection duck = DriverManager.getConnection("jdbc:duckdb:");
+                ResultSet row = duck.createStatement().executeQuery("select i || ' ' || s.INTERVAL[1], typeof(s)"
+                        + " from '" + file + "'")) {
+            assertTrue(row.next());
+            assertEquals("-01:30:00 00:00:00.0015", row.getString(1));
+            assertEquals("STRUCT(\"INTERVAL\" VARCHAR[])", row.getString(2));
+        }
     }
 
     @Test
