@@ -99,7 +99,6 @@ final class SchemaRehearsal {
 
     private void register(Position position) {
         String subject = position.subject;
-        CompatibilityLevel level = scopes.get(subject).level();
         DeclaredSchema schema = scopes.get(subject).versions().get(position.index - 1);
         if (!begun.add(position)) throw schema.at().problem("the references of this schema lead back to it");
         SchemaDefinition definition = resolved(subject, schema);
@@ -107,21 +106,30 @@ final class SchemaRehearsal {
             numbers.put(position, existing.version());
             return;
         }
-        if (schema.isUnchecked()) rehearseLevel(schema.at(), subject, CompatibilityLevel.NONE);
+        boolean isUnchecked = schema.isUnchecked() || isHistory(subject, schema, definition);
+        CompatibilityLevel level = copy.config(subject) == null ? null : SubjectSettings.level(copy, subject);
+        if (isUnchecked) rehearseLevel(schema.at(), subject, CompatibilityLevel.NONE);
         numbers.put(position, rehearse(schema.at(), () -> new Candidate(copy, cache, subject, definition, false)
                 .register(Candidate.NEXT, Candidate.NEXT)).version());
-        if (schema.isUnchecked()) rehearseLevel(schema.at(), subject, level);
+        if (isUnchecked) rehearseLevel(schema.at(), subject, level);
 
-        String line = "+ subject " + subject + ": the " + (schema.isUnchecked() ? "unchecked " : "")
+        String line = "+ subject " + subject + ": the " + (isUnchecked ? "unchecked " : "")
                 + definition.type() + " schema of line " + schema.at().line();
         plan.add(PlannedChange.of(schema.at(), List.of(line), () -> {
-            if (schema.isUnchecked()) registry.setLevel(subject, CompatibilityLevel.NONE.name());
+            if (isUnchecked) registry.setLevel(subject, CompatibilityLevel.NONE.name());
             try {
                 numbers.put(position, registry.register(subject, resolved(subject, schema), false, Map.of()).version());
             } finally {
-                if (schema.isUnchecked()) registry.setLevel(subject, level.name());
+                if (isUnchecked) registry.setLevel(subject, level == null ? null : level.name());
             }
         }));
+    }
+
+    /// A subject that the file creates has no stored values, so its listed versions may change what values mean.
+    /// The export of a registry that allowed this has no marks on them.
+    private boolean isHistory(String subject, DeclaredSchema schema, SchemaDefinition definition) {
+        return original.versions(subject, false).isEmpty() && rehearse(schema.at(), () ->
+                new Ruling<>(List.of(), new Candidate(copy, cache, subject, definition, false).onlyChangesValues()));
     }
 
     /// Finds the registered version with this definition. An exact match is preferred, because in the registry's lookup
@@ -180,9 +188,10 @@ final class SchemaRehearsal {
                 !each.isDeleted() && !each.subject().equals(subject) && versions.stream().anyMatch(each::refersTo));
     }
 
+    /// @param level null to remove the scope's own settings
     private void rehearseLevel(YamlValue at, String scope, CompatibilityLevel level) {
-        var request = new JsonFields(Map.of(SubjectSettings.WANTED_LEVEL, level.name()));
-        rehearse(at, () -> SubjectSettings.configure(copy, scope, request));
+        rehearse(at, () -> level == null ? SubjectSettings.unconfigure(copy, scope) : SubjectSettings.configure(
+                copy, scope, new JsonFields(Map.of(SubjectSettings.WANTED_LEVEL, level.name()))));
     }
 
     private <T> T rehearse(YamlValue at, Supplier<Ruling<T>> decision) {

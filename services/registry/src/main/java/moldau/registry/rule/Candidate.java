@@ -156,12 +156,26 @@ public final class Candidate {
 
     /// Returns why this schema violates the subject's compatibility level, or an empty list if it is compatible.
     public List<String> conflicts() {
+        return conflicts(predecessors());
+    }
+
+    /// Whether the subject's level refuses this schema only because stored values would get another meaning.
+    public boolean onlyChangesValues() {
+        CompatibilityLevel level = SubjectSettings.level(subjects, subject);
+        if (level == CompatibilityLevel.NONE) return false;
+        List<SubjectVersion> before = predecessors();
+        List<Conflict> found =
+                before.stream().flatMap(each -> newConflicts(each, before.getFirst(), level).stream()).toList();
+        return !found.isEmpty() && found.stream().allMatch(Conflict::changesValues);
+    }
+
+    /// The versions with which the subject's level compares this schema, the latest first.
+    private List<SubjectVersion> predecessors() {
         String group = SubjectSettings.config(subjects, subject).text(SubjectSettings.GROUP, null);
-        List<SubjectVersion> before = subjects.versions(subject, false).reversed().stream()
+        return subjects.versions(subject, false).reversed().stream()
                 .filter(each -> group == null
                         || Objects.equals(each.definition().property(group), inherited().property(group)))
                 .limit(SubjectSettings.level(subjects, subject).isTransitive() ? Long.MAX_VALUE : 1).toList();
-        return conflicts(before);
     }
 
     /// Like [#conflicts()], but checks against the given versions only.

@@ -430,6 +430,17 @@ class ApplyTest {
     }
 
     @Test
+    void aNewSubjectTakesAHistoryThatChangesMeanings() {
+        String time = "{type: avro, schema: '{\"type\":\"long\",\"logicalType\":\"timestamp-%s\"}'}";
+        String file = "schemas: {subjects: {%s: {versions: [" + time.formatted("millis") + ", %s]}}}";
+
+        ok(apply(file.formatted("times", time.formatted("micros"))));
+
+        assertRefused("would be read as", () -> apply(file.formatted("times", time.formatted("nanos"))));
+        assertRefused("incompatible", () -> apply(file.formatted("other", "schema: '\"string\"'")));
+    }
+
+    @Test
     void aRegistryWithAHistoryIsRebuiltFromItsExport() throws IOException {
         String record = "{\"type\":\"record\",\"name\":\"%s\",\"fields\":[{\"name\":\"a\",\"type\":\"%s\"}]}";
         ok(moldau("", "schema config part --compatibility none"));
