@@ -29,6 +29,8 @@ final class ProtoCompatibility {
     private final ProtoFile writersFile;
     private final Comparison comparison;
     private final List<Conflict> found = new ArrayList<>();
+    /// The writer's messages that other messages of its file contain.
+    private final Set<Descriptor> parts = new HashSet<>();
     /// Pairs of messages and of enums.
     private final Set<List<?>> compared = new HashSet<>();
     /// The pairs of messages still to compare. A queue replaces recursion, which a long chain of messages could
@@ -49,6 +51,7 @@ final class ProtoCompatibility {
                     "the package '" + writer.getPackage() + "' was renamed to '" + reader.getPackage() + "'"));
         }
         var breaks = new ProtoCompatibility(read, written, comparison);
+        breaks.findParts(writer.getMessageTypes());
         breaks.messages(reader.getMessageTypes(), writer.getMessageTypes());
         for (List<Descriptor> pair; (pair = breaks.waiting.poll()) != null; ) breaks.fields(pair.get(0), pair.get(1));
         return breaks.found;
@@ -66,7 +69,7 @@ final class ProtoCompatibility {
                 found.add(Conflict.unreadable(
                         writer.getFullName() + ": the reader's schema does not have this message"));
             } else {
-                if (now != position) {
+                if (now != position && mayBeWholeRecord(writer)) {
                     change(writer, writer, "records name this message by its position, which is " + (position + 1)
                             + " for the writer and " + (now + 1) + " for the reader, so add new messages at the end");
                 }
@@ -74,6 +77,20 @@ final class ProtoCompatibility {
                 messages(readers.get(now).getNestedTypes(), writer.getNestedTypes());
             }
             position++;
+        }
+    }
+
+    /// Serializers write the file's first message unless they are told another. A message that is the type of another
+    /// one's field is a part of records, and generators of schemas put new parts anywhere among the others.
+    private boolean mayBeWholeRecord(Descriptor message) {
+        return message.getContainingType() == null && message.getIndex() == 0 || !parts.contains(message);
+    }
+
+    private void findParts(List<Descriptor> messages) {
+        for (Descriptor each : messages) {
+            each.getFields().stream().filter(field -> field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                    .map(FieldDescriptor::getMessageType).filter(type -> type != each).forEach(parts::add);
+            findParts(each.getNestedTypes());
         }
     }
 

@@ -105,6 +105,7 @@ class KeptMeaningTest {
             keeps   | E e = 1; enum E { Z = 0; A = 1; } | E e = 1; enum E { Z = 0; RENAMED = 1; }
             changes | E e = 1; enum E { Z = 0; A = 1; } | E e = 1; enum E { Z = 0; NEW = 1; A = 2; }
             changes | message A {} | message B {} message A {}
+            keeps   | A a = 1; message A {} | A a = 1; B b = 2; message B {} message A {}
             keeps   | message A {} | map<string, int32> a = 1; message A {} message B {}
             changes | DECIMAL(12,2) | DECIMAL(12,4)
             keeps   | DECIMAL(12,2) | DECIMAL(14,2)
@@ -156,6 +157,7 @@ class KeptMeaningTest {
         return Stream.concat(cases(PROTOBUF.lines(), SchemaType.PROTOBUF, it -> head + "message M {" + it + "}"),
                 cases("""
                         changes | message M {} | message N {} message M {}
+                        changes | message M {} message N { optional M m = 1; } | message N {} message M {}
                         keeps   | message M {} | enum E { Z = 0; } message M {} message N {}
                         changes | message M { optional int32 a = 1 [default=5]; } | message M { optional int32 a = 1; }
                         keeps   | message M { optional int32 a = 1 [default=0]; } | message M { optional int64 a = 1; }
