@@ -60,6 +60,8 @@ final class ReplayJournal {
     /// For each claim of an interrupted replay, the records that were found in their targets. A preview must not write
     /// this to the journal.
     private final Map<String, JournalEntry> settled = new HashMap<>();
+    /// The records of the other claims of interrupted replays.
+    private final RecordSet unsettled;
     /// The records that no entry names, but whose copies were found in their targets.
     private final List<RecordSet.Member> learned = new ArrayList<>();
     private final Set<String> doubts = new LinkedHashSet<>();
@@ -83,6 +85,7 @@ final class ReplayJournal {
         this.keyPrefix = source.name() + "/" + source.topicId() + "/";
         this.sent = new RecordSet(memory);
         this.sentMeanwhile = new RecordSet(memory);
+        this.unsettled = new RecordSet(memory);
     }
 
     /// Reads what earlier replays have sent. It waits for batches that may still be on their way.
@@ -99,9 +102,33 @@ final class ReplayJournal {
             }
             Claim abandoned = claims.remove(key);
             if (abandoned == null) continue;
-            settled.put(key, JournalEntry.sent(arrived(abandoned.entry)));
-            settled.get(key).records().forEach(sent::add);
+            settle(key, abandoned.entry);
         }
+    }
+
+    /// A claim stays open while its target cannot show what became of a record, so that later replays doubt it too.
+    private void settle(String key, JournalEntry claim) {
+        List<RecordSet.Member> arrived = arrived(claim);
+        arrived.forEach(sent::add);
+        if (arrived.size() < claim.records().size() && hasLostRecords(claim)) claim.records().forEach(unsettled::add);
+        else settled.put(key, JournalEntry.sent(arrived));
+    }
+
+    /// Whether a target has deleted records that were written after the claim.
+    private boolean hasLostRecords(JournalEntry claim) {
+        List<TopicPartition> targets = claim.ends().keySet().stream().filter(this::exists).toList();
+        return admin.offsets().at(targets, AdminOffsets.EARLIEST).entrySet().stream()
+                .anyMatch(start -> start.getValue() > claim.ends().get(start.getKey()));
+    }
+
+    private boolean exists(TopicPartition target) {
+        MetadataResponse.Topic found = admin.topics().find(target.topic());
+        return found != null && target.partition() < found.partitions().size();
+    }
+
+    /// Whether an interrupted replay may have sent the record, whose copy would be deleted by now.
+    boolean isUnsettled(RecordSet.Member record) {
+        return unsettled.contains(record);
     }
 
     boolean wasSent(RecordSet.Member record) {
@@ -171,15 +198,10 @@ final class ReplayJournal {
         var missing = new HashSet<String>();
         for (RecordSet.Member each : claim.records()) missing.add(mark(each));
         claim.ends().forEach((target, from) -> {
-            MetadataResponse.Topic found = admin.topics().find(target.topic());
-            if (found == null || target.partition() >= found.partitions().size()) return;
+            if (!exists(target)) return;
             long end = admin.offsets().at(List.of(target), AdminOffsets.LATEST).get(target);
             reader.read(target, from, end, missing::isEmpty, record -> missing.remove(ReplayMark.of(record)));
         });
-        if (!missing.isEmpty()) {
-            doubts.add("An earlier replay was interrupted. Records of its last batch count as sent only if they are"
-                    + " still in their target.");
-        }
         return claim.records().stream().filter(each -> !missing.contains(mark(each))).toList();
     }
 

@@ -115,7 +115,9 @@ final class ReplaySelection {
 
     /// Asks the target whether the record has been sent, if the journal may not know.
     private Remark earlierReplay(ReplayRecord record, String target, Runnable check) {
-        if (request.has(Option.AGAIN) || !journal.mayNotKnow(record.stored())) return null;
+        if (request.has(Option.AGAIN)) return null;
+        if (journal.isUnsettled(record.sentTo(target))) return Remark.INTERRUPTED;
+        if (!journal.mayNotKnow(record.stored())) return null;
         long storedMs = record.stored().timestampMs();
         long firstMs = routing.firstTimestampMs(record);
         // With --keep-time, a copy has the timestamp of the record that failed.

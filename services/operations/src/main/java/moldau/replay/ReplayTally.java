@@ -28,6 +28,8 @@ final class ReplayTally {
         UNDECIDED(Kind.PROBLEM, "Not sent yet, because a transaction at or before their original is still open"),
         FORGOTTEN(Kind.PROBLEM, "Not sent, because the journal's oldest entries are deleted or are about an earlier"
                 + " topic, so a replay may have sent them. Choose those that none has (-o), and add --again"),
+        INTERRUPTED(Kind.PROBLEM, "Not sent, because an interrupted replay may have sent them, and the target has"
+                + " deleted its records of that time. Choose those that it has not (-o), and add --again"),
         UNCOMPARED(Kind.PROBLEM, "Not sent, because the target is or may be compacted, and does not show whether their"
                 + " key has changed or was deleted since (--overwrite sends them)"),
         UNCHECKED(Kind.PROBLEM, "Not sent, because the original cannot be read, and may belong to an aborted"

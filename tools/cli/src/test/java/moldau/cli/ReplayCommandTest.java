@@ -292,6 +292,23 @@ class ReplayCommandTest extends CommandsOnNode {
     }
 
     @Test
+    void anInterruptedBatchIsNotRepeatedAfterItsTargetHasDeletedIt() {
+        fill("halted", "a\nb\n");
+        fill("expired", "a\n", "-H", "__replay.source=halted/0/0");
+        ok("", "topic", "trim", "expired", "--before", "end", "--yes");
+        ok("", "topic", "create", "claims", "--compact");
+        try (ClusterAdmin admin = ClusterAdmin.open(connection())) {
+            write(new Event("claims", 0, 1, bytes("halted/" + admin.topics().find("halted").topicId() + "/killed"),
+                    bytes("records expired 0 0 2\nend expired 0 0"), List.of()));
+        }
+
+        fails("an interrupted replay", "replay", "halted", "--to", "expired", "--journal", "claims", "--yes");
+        replay(1, "halted", "--to", "expired", "--journal", "claims", "-o", "1", "--again");
+
+        assertEquals("b\n", read("expired"));
+    }
+
+    @Test
     void aRecordThatIsTooLargeIsReportedAndCanBeSentLater() {
         String noise = new Random(1).ints(500).mapToObj(Integer::toString).collect(Collectors.joining());
         fill("large", "a\n" + noise + "\nc\n");
