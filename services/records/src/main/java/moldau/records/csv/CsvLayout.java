@@ -41,6 +41,10 @@ record CsvLayout(char separator, CsvRow header) {
             throw InputProblems.at(options.headerLine(), "--header-line names this line, but no row begins in it");
         }
         if (sample.isEmpty()) return null;
+        if (sample.getFirst().cells().getFirst().startsWith("```")) {
+            throw InputProblems.at(sample.getFirst().line(),
+                    "this is the fence of a code block in Markdown, and no CSV; remove it, and the closing one");
+        }
         CsvRow header = options.headerLine() > 0 ? sample.getFirst() : findHeader(sample);
         if (header != sample.getFirst()) {
             notice.accept("the column names are in line " + header.line() + "; the lines before it are skipped");

@@ -171,6 +171,13 @@ class CsvFileTest {
     }
 
     @Test
+    void aFenceOfMarkdownIsNeitherATitleNorAName() {
+        for (String each : List.of(CLEAN, "name\nAnn\nBob\n")) {
+            assertRefused("line 1: this is the fence of a code block", "```csv\n" + each + "```\n");
+        }
+    }
+
+    @Test
     void aRowWithoutItsKeyOrTimeIsSentOnlyIfTheUserSaysSo() throws IOException {
         String rows = "id,at,n\n1,2026-03-01,1\n,,2\n";
 
