@@ -748,6 +748,10 @@ sections:
         since: 2.0.0
         purpose: The response says where a broker serves the schema registry. It needs no permission.
         apache: It refuses, or reports no such setting.
+      - names: [DescribeConfigs for a topic's `cleanup.policy` alone]
+        since: 2.0.0
+        purpose: The permission Write suffices, because a writer needs it to keep a key in its partition.
+        apache: It demands DescribeConfigs.
       - names: [The list of managed settings `moldau.managed.settings`]
         code: [moldau.managed.settings]
         since: 0.8.0

@@ -115,7 +115,7 @@ final class RecordWrite {
             ProxyError failure = Objects.requireNonNullElseGet(ProxyError.of(e), () -> new ProxyError(500, "" + e));
             return Collections.nCopies(unplaced.size(), Result.failed(failure.at("the record was not sent")));
         }
-        if (!placed.notices().isEmpty()) call.http().notice(String.join("; ", placed.notices()));
+        if (placed.notice() != null) call.http().notice(placed.notice());
         List<Event> all = placed.records().stream()
                 .flatMap(each -> Stream.concat(Stream.of(each.event()), each.copies().stream())).toList();
         Iterator<Result> results = send(all).iterator();

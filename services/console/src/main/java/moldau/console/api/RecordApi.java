@@ -344,7 +344,7 @@ final class RecordApi {
             json.writeStartObject();
             json.writeNumberProperty("partition", sent.partition());
             json.writeStringProperty("offset", Long.toString(sent.offset()));
-            if (!placed.notices().isEmpty()) json.writeStringProperty("notice", String.join("; ", placed.notices()));
+            if (placed.notice() != null) json.writeStringProperty("notice", placed.notice());
             json.writeEndObject();
         });
     }

@@ -1,8 +1,6 @@
 package moldau.records.key;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import moldau.client.Event;
@@ -10,8 +8,9 @@ import moldau.client.Event;
 /// The records of one HTTP request, in the partitions that [KeyPlacement] gives them.
 ///
 /// @param records in the order of the request
-/// @param notices for the caller, in ASCII
-public record PlacedRecords(List<Placed> records, List<String> notices) {
+/// @param notice for the caller, in ASCII; null for none. It never tells of copies, which would show a caller who may
+///     not read the topic that a key exists.
+public record PlacedRecords(List<Placed> records, String notice) {
     /// @param copies of a tombstone, for the other partitions that have its key
     public record Placed(Event event, List<Event> copies) {}
 
@@ -23,11 +22,9 @@ public record PlacedRecords(List<Placed> records, List<String> notices) {
     public static PlacedRecords of(
             List<Event> events, KeyPlacement placement, KeyPartitioner named, int partitions, IntConsumer copied) {
         if (events.stream().noneMatch(KeyPlacement::isPlacedByKey)) {
-            return new PlacedRecords(events.stream().map(each -> new Placed(each, List.of())).toList(), List.of());
+            return new PlacedRecords(events.stream().map(each -> new Placed(each, List.of())).toList(), null);
         }
         KeyPartitioning choice = placement.choose(named, partitions);
-        var notices = new ArrayList<String>();
-        notices.add(choice.notice());
         Supplier<List<Placed>> place = () -> events.stream().map(each -> {
             boolean isCopied = KeyPlacement.needsSearch(each, partitions);
             List<Event> copies = isCopied ? placement.copiesOf(each) : List.of();
@@ -44,13 +41,6 @@ public record PlacedRecords(List<Placed> records, List<String> notices) {
                 placed = place.get();
             }
         }
-        long copies = placed.stream().mapToLong(each -> each.copies.size()).sum();
-        if (copies > 0) notices.add(noticeOfCopies(copies));
-        notices.removeIf(Objects::isNull);
-        return new PlacedRecords(placed, notices);
-    }
-
-    public static String noticeOfCopies(long count) {
-        return "further tombstones for keys that may be in another partition than their hash names: " + count;
+        return new PlacedRecords(placed, choice.notice());
     }
 }

@@ -23,6 +23,7 @@ import moldau.client.engine.admin.AdminConfigs;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.ConfigOp;
 import moldau.client.engine.admin.TopicSpec;
+import moldau.records.key.Compaction;
 import moldau.trials.kit.FreePort;
 import moldau.trials.kit.NodeProcess;
 import moldau.trials.proxy.ProxyUser.Exchange;
@@ -156,6 +157,26 @@ class SecureRestProxyTest {
 
         writer.run("\n", "produce flags -k b --tombstone");
         assertEquals(6, owner.run("", places).lines().distinct().filter(each -> each.startsWith("b")).count());
+    }
+
+    @Test
+    void aWriterLearnsWhetherATopicIsCompactedAndNothingOfItsKeys() throws IOException {
+        CommandUser owner = command("node");
+        owner.run("", "topic create patients -p 2 --compact");
+        for (String partition : List.of("0", "1")) owner.run("1\n", "produce patients -k ann -p " + partition);
+        var settings = new HashMap<>(asAdmin);
+        settings.put("sasl.jaas.config", MODULE + "username=tim password=secret;");
+
+        try (ClusterAdmin writer = ClusterAdmin.open(settings)) {
+            grant("tim", "*", ResourceType.TOPIC, "patients", AclOperation.DESCRIBE);
+            assertEquals(Compaction.UNKNOWN, Compaction.of(writer, "patients"));
+            grant("tim", "*", ResourceType.TOPIC, "patients", AclOperation.WRITE);
+            assertEquals(Compaction.ON, Compaction.of(writer, "patients"));
+            assertEquals(Map.of(), writer.configs()
+                    .ofEach(AdminConfigs.TOPIC, List.of("patients"), List.of("cleanup.policy", "retention.ms")));
+        }
+        Reply erased = as("tim", ALLOWED).post("/topics/patients?key=ann&partitioner=java", "null").expect(200);
+        assertFalse(erased.head().contains("Moldau-Notice"), erased.head());
     }
 
     private static CommandUser command(String user) {
