@@ -14,7 +14,8 @@ final class KeySchemas {
     private static final int TOPICS_MAX = 100;
 
     /// @param serializes as for [KeyForm#of]
-    private record Writer(String topic, boolean serializes) {}
+    /// @param hasSubject whether `TOPIC-key` exists, so that a new one takes effect at once
+    private record Writer(String topic, boolean serializes, boolean hasSubject) {}
 
     /// @param schema null unless the keys are serialized
     private record Choice(KeyForm form, RegisteredSchema schema, long atNanos) {
@@ -30,19 +31,16 @@ final class KeySchemas {
         this.caller = caller;
     }
 
-    /// Only a topic that has the subject `TOPIC-key` is read.
-    ///
     /// @return null if keys are stored as text
     RegisteredSchema of(String topic, boolean serializes) {
         RegisteredSchema latest = null;
         try {
             latest = caller.latestSchema(SchemaMark.KEY.subject(topic));
-            if (latest == null) return null;
         } catch (RegistryError e) {
             // A request without schemas needs no registry, as long as the topic's keys name none either.
             if (serializes) throw e;
         }
-        var writer = new Writer(topic, serializes);
+        var writer = new Writer(topic, serializes, latest != null);
         Choice known = choices.get(writer);
         Choice choice = known == null || known.isStale() ? renew(writer, latest) : known;
         if (!(choice.form instanceof KeyForm.Ambiguous(String schema, String why))) return choice.schema;

@@ -12,7 +12,7 @@ const AS_STORED = 'as stored';
 /** `written` is called after the record was stored. `draft` is what was typed before, with why it was `refused`. */
 export async function sendRecord(topic, written, draft = unsent ?? {}) {
   // Without the registry a record can still be sent as it is typed.
-  const { subjects } = await get('/api/subjects').catch(() => ({ subjects: [] }));
+  const { subjects, isAway } = await get('/api/subjects').catch(() => ({ subjects: [], isAway: true }));
   if (document.querySelector('dialog[open]')) return;
   const schema = (part) => {
     const subject = `${topic}-${part}`;
@@ -42,7 +42,9 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
   const value = h('textarea.mono', { rows: 7, spellcheck: 'false' });
   value.value = draft.value ?? '';
   const keyText = () => key.firstChild.value;
-  const namedKeySchema = () => (keySchema?.value === AS_STORED ? undefined : (keySchema?.value ?? ''));
+  // The topic's keys may have a schema whose subject is not named after the topic.
+  const keyForm = () => keySchema?.value ?? (isAway ? '' : AS_STORED);
+  const namedKeySchema = () => (keyForm() === AS_STORED ? undefined : keyForm());
   const pairs = () =>
     headers.firstChild.value
       .split(',')
