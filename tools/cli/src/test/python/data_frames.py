@@ -134,9 +134,6 @@ def differences(table: Table, topic: str, records: dict[str, list[Message]]) -> 
 
 
 def is_named(table: Table, column: str, exported: str) -> bool:
-    if column == '_partition':
-        # A topic without keys adopts the exported one's hash, unless the rows are so few that they may fit by chance.
-        return not table.has_earlier_keys and table.partitions ** len(table.rows) < 1000
     # An apostrophe must come off again, so that notice excuses nothing.
     warnings = [line for line in exported.splitlines() if NOTICES['apostrophes'] not in line]
     if table.is_tame:
@@ -152,11 +149,14 @@ def compare() -> None:
             imported = (directory / f'{topic}.said').read_text()
             if 'written: nothing' in re.sub(' +', ' ', imported):
                 error = imported[imported.index('error M-'):]
-                found = {name: error for name in re.findall(r'\b(c\d|id)\b', error.splitlines()[0])[:1] or ['?']}
+                # No hash explains the partitions of keys that the library has changed.
+                is_of_keys = 'AMBIGUOUS_PARTITION' in error
+                names = ['_key'] if is_of_keys else re.findall(r'\b(c\d|id)\b', error.splitlines()[0])
+                found = {name: error for name in names[:1] or ['?']}
                 tally['refused'] += 1
             else:
                 found = differences(table, topic, records)
-                tally['changed' if found.keys() - {'_partition'} else 'equal'] += 1
+                tally['changed' if found else 'equal'] += 1
             tally.update(f'notice: {name}' for name, words in NOTICES.items() if words in exported + imported)
             faults += [f'{topic} ({table.format}), {column}: {example}' for column, example in found.items()
                        if not is_named(table, column, exported)]

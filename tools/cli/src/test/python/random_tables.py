@@ -48,7 +48,7 @@ class Table:
         self.format = FORMATS[seed % len(FORMATS)]
         self.is_tame = self.dice.random() < 0.5
         self.partitions = self.dice.choice([2, 3])
-        # Either the copies already have keys of librdkafka, or the import has to say that keys move.
+        # Either the copies already have keys of librdkafka, or the import has to find that hash in the export.
         self.has_earlier_keys = self.dice.random() < 0.7
         self.parses_times = self.dice.random() < 0.5
         self.keeps_index = self.dice.random() < 0.2

@@ -130,8 +130,7 @@ class KeysOfOthersTest {
         fill("of-java", KeyPartitioner.JAVA, 20);
         String json = say("", "consume", "exported", "--from-beginning", "--exit", "-o", "json").out();
 
-        say(say("", "consume", "exported", "--from-beginning", "--exit", "-o", "csv").out(),
-                "produce", "from-csv", "--csv");
+        say(exportOf("exported"), "produce", "from-csv", "--csv");
         refuses("--keep-partitions", json, "produce", "of-java", "--json");
         say(json, "produce", "of-java", "--json", "--partitioner", "java");
 
@@ -139,6 +138,31 @@ class KeysOfOthersTest {
         assertEquals(List.of(), misplaced("of-java", KeyPartitioner.JAVA));
         say(json, "produce", "of-java", "--json", "--keep-partitions");
         assertTrue(places("of-java").containsAll(places("exported")));
+    }
+
+    @Test
+    void anExportOfFewRowsKeepsItsHashInATopicWithoutKeys() {
+        for (String each : List.of("two", "two-again", "of-three")) create(each);
+        fill("two", KeyPartitioner.LIBRDKAFKA, 2);
+        say("", "topic", "create", "three", "-p", "3");
+        fill("three", KeyPartitioner.SARAMA, 20);
+
+        say(exportOf("two"), "produce", "two-again", "--csv");
+        say(exportOf("three"), "produce", "of-three", "--csv");
+
+        assertEquals(places("two"), places("two-again"));
+        assertEquals(List.of(), misplaced("of-three", KeyPartitioner.SARAMA));
+    }
+
+    @Test
+    void anExportThatNoHashExplainsNeedsAChoice() {
+        for (String each : List.of("by-hand", "by-hand-again")) create(each);
+        say(keys(12, "v"), "produce", "by-hand", "-f", "%k %v\\n", "-p", "5");
+
+        refuses("--keep-partitions", exportOf("by-hand"), "produce", "by-hand-again", "--csv");
+        say(exportOf("by-hand"), "produce", "by-hand-again", "--csv", "--keep-partitions");
+
+        assertEquals(places("by-hand"), places("by-hand-again"));
     }
 
     @Test
@@ -202,6 +226,33 @@ class KeysOfOthersTest {
     }
 
     @Test
+    void theProxyFollowsKeysWhoseSubjectIsNotNamedAfterTheTopic() throws Exception {
+        say("", "topic", "create", "by-record", "-p", "1");
+        say("\"string\"", "schema", "add", "shop.Key", "-");
+        say("v", "produce", "by-record", "-k", "ann", "--key-schema", "shop.Key");
+
+        assertEquals(200, post(proxy + "/topics/by-record?key=ann", "1").statusCode());
+
+        assertEquals(List.of("9", "9"), read("by-record", "%K\\n"));
+    }
+
+    @Test
+    void noWriterEncodesByASchemaWithARuleForWriting() throws Exception {
+        say("", "topic", "create", "secret", "-p", "1");
+        String rule = "{\"name\":\"hide\",\"kind\":\"TRANSFORM\",\"type\":\"ENCRYPT\",\"mode\":\"WRITEREAD\"}";
+        assertEquals(200, post(console + "/subjects/secret-value/versions",
+                "{\"schema\":\"\\\"long\\\"\",\"ruleSet\":{\"domainRules\":[" + rule + "]}}").statusCode());
+
+        Said encoded = run("7", "produce", "secret", "--encode");
+        for (String said : List.of(encoded.err(), post(proxy + "/topics/secret", "7").body(),
+                post(console + "/api/topics/secret/records", "{\"value\":\"7\",\"valueSchema\":\"secret-value\"}")
+                        .body())) {
+            assertTrue(said.contains("the rule 'hide' for writing"), said);
+        }
+        assertEquals(List.of(), read("secret", "%o\\n"));
+    }
+
+    @Test
     void everyWriterAsksForTheFormOfKeysThatHaveExpired() throws Exception {
         say("", "topic", "create", "emptied", "-p", "1");
         for (String part : List.of("key", "value")) say("\"string\"", "schema", "add", "emptied-" + part, "-");
@@ -262,6 +313,10 @@ class KeysOfOthersTest {
         return read(topic, "%k %p\\n").stream().map(each -> each.split(" "))
                 .filter(it -> partitioner.partition(it[0].getBytes(UTF_8), PARTITIONS) != Integer.parseInt(it[1]))
                 .map(it -> it[0]).toList();
+    }
+
+    private static String exportOf(String topic) {
+        return say("", "consume", topic, "--from-beginning", "--exit", "-o", "csv").out();
     }
 
     private static List<String> places(String topic) {

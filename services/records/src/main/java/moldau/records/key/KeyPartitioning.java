@@ -17,7 +17,7 @@ import moldau.records.key.KeyEvidence.Sight;
 /// @param refusal why only the user can decide; null if keys can be placed
 public record KeyPartitioning(KeyPartitioner partitioner, Basis basis, Map<Long, Integer> kept, String refusal) {
     /// A few records may have been written by hand, with another client.
-    private static final double SHARE_MIN = 0.9;
+    static final double SHARE_MIN = 0.9;
     /// Among all hashes and earlier partition counts, one would often explain fewer keys by chance.
     private static final int PATTERN_KEYS_MIN = 20;
 
@@ -80,7 +80,7 @@ public record KeyPartitioning(KeyPartitioner partitioner, Basis basis, Map<Long,
     }
 
     /// Whether the topic's own producers spread a key over partitions, or use different hashes.
-    private static boolean keepsNoOrder(KeyEvidence keys) {
+    static boolean keepsNoOrder(KeyEvidence keys) {
         Predicate<Place> isHashed =
                 it -> !KeyPartitioner.explaining(it.key(), it.partition(), keys.partitionCount()).isEmpty();
         return keys.places().stream().map(it -> Fingerprint.of(it.key())).distinct().count() < keys.places().size()

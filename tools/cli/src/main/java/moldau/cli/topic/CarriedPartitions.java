@@ -1,10 +1,10 @@
 package moldau.cli.topic;
 
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import moldau.cli.topic.PlacingProducer.Carried;
 import moldau.client.Event;
+import moldau.records.key.AmbiguousKey;
+import moldau.records.key.ExportedKeys;
 import moldau.records.key.KeyPartitioner;
 import moldau.records.key.KeyPartitioning;
 import moldau.records.key.KeyPartitioning.Basis;
@@ -14,14 +14,9 @@ import moldau.replay.DeadLetter;
 /// Decides about the partition numbers of records that were exported from another topic. Reusing them can put a key
 /// into another partition than producers do, and leaving them out can move it.
 final class CarriedPartitions {
-    /// The odds against a partitioner that explains the rows of an export by chance.
-    private static final double ODDS_MIN = 1_000;
-
     private final PlacingProducer target;
     private final BiConsumer<String, String> notices;
-    /// The partitioners that would keep all keys of a CSV export in their partitions.
-    private final Set<KeyPartitioner> keeping = EnumSet.allOf(KeyPartitioner.class);
-    private long exportedKeys;
+    private final ExportedKeys exportedKeys = new ExportedKeys();
     /// What the topic showed before the first carried record was written; null until then.
     private KeyPartitioning before;
     private boolean isCompacted;
@@ -63,17 +58,27 @@ final class CarriedPartitions {
         return !isCompacted || !KeyPartitioner.explaining(event.key(), event.partition(), count).isEmpty();
     }
 
-    /// Notes where a row of a CSV export has been. Its key decides where it goes.
-    void see(Event event, int exportedFrom) {
-        if (isFinished || exportedFrom == Event.ANY || !KeyPlacement.isPlacedByKey(event)) return;
-        keeping.retainAll(KeyPartitioner.explaining(event.key(), exportedFrom, target.partitionCount()));
-        exportedKeys++;
+    /// Notes where a row of a CSV export has been. Its key decides where it goes, unless the user says otherwise.
+    Event exported(Event event, int partition) {
+        if (partition == Event.ANY || event.partition() != Event.ANY) return event;
+        if (target.keepsPartitions()) return KeyPlacement.inPartition(event, partition);
+        if (!isFinished && event.key() != null) exportedKeys.see(event, partition);
+        return event;
     }
 
     /// Call this when all rows have been seen once. A topic without keys gets the partitioner of the exported one.
     void finish() {
         isFinished = true;
-        if (keeping.isEmpty() || Math.pow(target.partitionCount(), exportedKeys) < ODDS_MIN) return;
-        if (target.choice().basis() == Basis.NO_KEYS) target.adopt(keeping.iterator().next());
+        if (exportedKeys.isEmpty() || target.choice().basis() != Basis.NO_KEYS) return;
+        try {
+            KeyPartitioner found = exportedKeys.partitioner(target.partitionCount(), target::isCompacted);
+            target.adopt(found);
+            if (found == KeyPartitioner.JAVA) return;
+            notices.accept("hash", "keys are placed by the partitioner '" + found + "', which the export shows");
+        } catch (AmbiguousKey e) {
+            throw PlacingProducer.ambiguous(e.getMessage())
+                    .hint("to partition by key", "--partitioner java|librdkafka|sarama")
+                    .hint("to obey the rows", "--keep-partitions").hint("written", "nothing");
+        }
     }
 }

@@ -130,11 +130,8 @@ final class ImportInputs {
     private Input asCsv(String name) throws IOException {
         CsvFile file = CsvFile.open(asText(name), csv, schemaFields(), files.notices(name));
         if (file == null) return null;
-        return new Opened(name, file.reading(), taker -> file.forEach(row -> {
-            Row completed = lines.completed(row);
-            lines.carried().see(completed.encoded(), row.partition());
-            taker.accept(completed, row.line());
-        }));
+        return new Opened(name, file.reading(),
+                taker -> file.forEach(row -> taker.accept(lines.completed(row), row.line())));
     }
 
     private Input asJson(String name) throws IOException {

@@ -47,8 +47,9 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, C
     RecordImport.Row completed(InputRecord record) {
         Object typed = encodings.value() == null ? null : record.value();
         Event event = options.completed(record, typed == null ? record.plainValue() : null);
-        return new RecordImport.Row(() -> options.completed(record, record.plainValue()),
-                checked(encodings.apply(event, typed, record.line()), record.line()));
+        Event encoded = carried.exported(encodings.apply(event, typed, record.line()), record.partition());
+        return new RecordImport.Row(
+                () -> options.completed(record, record.plainValue()), checked(encoded, record.line()));
     }
 
     private Event checked(Event encoded, long line) {

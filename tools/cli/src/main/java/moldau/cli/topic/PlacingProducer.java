@@ -22,7 +22,6 @@ import moldau.records.key.Compaction;
 import moldau.records.key.KeyPartitioner;
 import moldau.records.key.KeyPartitioning;
 import moldau.records.key.KeyPlacement;
-import moldau.records.key.PlacedRecords;
 
 /// Sends the records of `moldau produce` to the partitions that [KeyPlacement] gives them. For one thread.
 final class PlacingProducer {
@@ -41,6 +40,7 @@ final class PlacingProducer {
     private final KeyPlacement placement;
     private final Supplier<ClusterAdmin> admin;
     private final Carried carried;
+    private final boolean keepsPartitions;
     /// Whether the producer's settings choose partitions in a way of their own.
     private final boolean isLeftToProducer;
     private final boolean searches;
@@ -62,11 +62,12 @@ final class PlacingProducer {
         this.isLeftToProducer = !cluster.settings().getOrDefault("partitioner.class", "").isBlank()
                 || cluster.settings().getOrDefault("partitioner.ignore.keys", "").strip().equalsIgnoreCase("true");
         this.searches = !isLeftToProducer && !given.has(NO_SEARCH);
-        this.carried = !given.has("--json") || given.has(KEEP) || isLeftToProducer ? Carried.KEPT
+        this.keepsPartitions = given.has(KEEP);
+        this.carried = !given.has("--json") || keepsPartitions || isLeftToProducer ? Carried.KEPT
                 : named == null ? Carried.CHECKED : Carried.DROPPED;
         given.exclude("--partition", PARTITIONER);
         given.exclude(KEEP, PARTITIONER);
-        given.require(KEEP, "--json");
+        if (!given.has("--csv")) given.require(KEEP, "--json");
         if (isLeftToProducer && named != null) {
             throw given.grammar()
                     .misused(PARTITIONER + " cannot be used with partitioner.class or partitioner.ignore.keys");
@@ -77,7 +78,7 @@ final class PlacingProducer {
         return grammar
                 .choice(PARTITIONER, "java|librdkafka|sarama",
                         "the hash that places keys (default: that of the topic's keys, or java for its first keys)")
-                .flag(KEEP, "with --json, keep each record's partition, also if its key belongs into another")
+                .flag(KEEP, "with --json or --csv, keep each record's partition, wherever its key belongs")
                 .flag(NO_SEARCH, "do not read the topic to find the other partitions that have a tombstone's key");
     }
 
@@ -87,6 +88,11 @@ final class PlacingProducer {
 
     Carried carried() {
         return carried;
+    }
+
+    /// Whether the user wants exported records in the partitions that they name.
+    boolean keepsPartitions() {
+        return keepsPartitions;
     }
 
     boolean isCompacted() {
@@ -171,7 +177,9 @@ final class PlacingProducer {
 
     /// Call this when all records are written.
     void finish() {
-        if (copies > 0) say(PlacedRecords.noticeOfCopies(copies));
+        if (copies > 0) {
+            say("further tombstones for keys that may be in another partition than their hash names: " + copies);
+        }
     }
 
     private void say(String notice) {
