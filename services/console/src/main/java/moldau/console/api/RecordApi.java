@@ -377,7 +377,7 @@ final class RecordApi {
         try {
             return RecordEncoder.of(cluster.schemas(), schema, null).encode(text);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(400, "The " + part + " does not match " + schema + ": " + e.getMessage());
+            throw new Refusal(400, "The " + part + " does not match the schema " + schema + ": " + e.getMessage());
         }
     }
 
