@@ -29,7 +29,7 @@ final class ReplayRouting {
     private final ReplayRequest request;
     private final OriginalRecords originals;
     private final CommittedOffsets committed;
-    /// One decision for each target, so that records are sent where the preview has shown them.
+    /// One decision for each topic, so that records are sent where the preview has shown them.
     private final Map<String, KeyPartitioning> partitionings = new HashMap<>();
 
     ReplayRouting(ClusterAdmin admin, ReplayRequest request, Replay.Readers readers, LongConsumer memory) {
@@ -105,18 +105,32 @@ final class ReplayRouting {
             return origin.partition();
         }
 
-        KeyPartitioning found = partitionings.computeIfAbsent(target,
-                _ -> new KeyPlacement(() -> admin, target, KeyPlacement.Limits.OF_SERVICE).choose(null, count));
-        if (mayStay && found.basis() == Basis.NO_KEYS && found.refusal() == null) return origin.partition();
-        if (found.basis() == Basis.SHOWN) {
-            notes.add("Keys are placed by the partitioner '" + found.partitioner() + "', as in " + target + ".");
+        KeyPartitioning found = partitioningOf(target);
+        if (found.basis() == Basis.NO_KEYS && found.refusal() == null) {
+            if (mayStay) return origin.partition();
+            // A topic that is filled from another one is most likely written by the same producers afterwards.
+            if (topics.exists(origin) && partitioningOf(origin.topic()).basis() == Basis.SHOWN) {
+                notePartitionerOf(origin.topic());
+                return partitioningOf(origin.topic()).partitioner().partition(key, count);
+            }
         }
+        if (found.basis() == Basis.SHOWN) notePartitionerOf(target);
         try {
             return found.partition(key, count);
         } catch (AmbiguousKey e) {
             throw new ReplayFailure("In " + target + ", " + e.getMessage() + ". Name the partitioner (--partitioner)"
                     + (fits ? ", or keep the partition numbers (--keep-partitions)." : "."));
         }
+    }
+
+    private KeyPartitioning partitioningOf(String topic) {
+        return partitionings.computeIfAbsent(topic, _ -> new KeyPlacement(
+                () -> admin, topic, KeyPlacement.Limits.OF_SERVICE).choose(null, topics.partitions(topic)));
+    }
+
+    private void notePartitionerOf(String topic) {
+        notes.add("Keys are placed by the partitioner '" + partitioningOf(topic).partitioner() + "', as in " + topic
+                + ".");
     }
 
     /// Whether the default partitioner of any client would choose this partition today.

@@ -141,17 +141,19 @@ class KeysOfOthersTest {
     }
 
     @Test
-    void anExportOfFewRowsKeepsItsHashInATopicWithoutKeys() {
-        for (String each : List.of("two", "two-again", "of-three")) create(each);
+    void aTopicWithoutKeysGetsTheHashOfTheOneThatFillsIt() {
+        for (String each : List.of("two", "two-again", "of-three", "replayed")) create(each);
         fill("two", KeyPartitioner.LIBRDKAFKA, 2);
         say("", "topic", "create", "three", "-p", "3");
         fill("three", KeyPartitioner.SARAMA, 20);
 
         say(exportOf("two"), "produce", "two-again", "--csv");
         say(exportOf("three"), "produce", "of-three", "--csv");
+        say("", "replay", "three", "--to", "replayed", "--yes");
 
         assertEquals(places("two"), places("two-again"));
         assertEquals(List.of(), misplaced("of-three", KeyPartitioner.SARAMA));
+        assertEquals(places("of-three"), places("replayed"));
     }
 
     @Test
