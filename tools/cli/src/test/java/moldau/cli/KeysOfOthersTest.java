@@ -297,6 +297,7 @@ class KeysOfOthersTest {
         assertTrue(guarded.body().endsWith(",'+4912\r\n") && plain.body().endsWith(",+4912\r\n"), plain.body());
         assertTrue(notice(guarded).contains("apostrophe"), notice(guarded));
         assertTrue(post(console + "/api/topics/phones/export?dry=cells", "{}").body().contains(": 1, in 'phone'"));
+        assertEquals(422, post(console + "/api/topics/phones/export?where=fone%3D1", "{}").statusCode());
     }
 
     private static void create(String topic) {

@@ -83,10 +83,11 @@ final class RecordExport {
         } catch (Failure incomplete) {
             throw new Refusal(409, incomplete.getMessage());
         }
+        if (search.isMistaken()) throw new Refusal(422, "in the condition, " + search.remarks());
         long corrupt = search.unread().corruptCount();
         if (corrupt == 0) return cells;
         throw new Refusal(422, "the export may lack records, because the condition cannot read the fields of " + corrupt
-                + " of them; export without it, or use moldau consume -o csv");
+                + " of them; export without it, or use moldau consume -o csv --skip-undecodable");
     }
 
     /// A record that is too large for this node is only found while reading, and refuses the whole export.

@@ -153,6 +153,11 @@ final class RecordSearch implements LazyRecord.Parts {
                 : "records could not be decoded (" + unanswered.getMessage() + ")";
     }
 
+    /// See [Where#isMistaken].
+    boolean isMistaken() {
+        return wanted.isMistaken();
+    }
+
     /// A sentence about the records that were too large to look at; null if there were none.
     String leftOut() {
         if (tooLargeCount == 0) return null;
