@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.records.format.SchemaType;
+import moldau.records.subject.SchemaType;
 
 /// How keys and values are encoded inside the JSON of a request or response.
 enum EmbeddedFormat {

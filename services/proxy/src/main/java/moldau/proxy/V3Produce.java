@@ -19,8 +19,8 @@ import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
 import moldau.records.format.JsonSpelling;
-import moldau.records.format.SchemaType;
 import moldau.records.json.PlainJson;
+import moldau.records.subject.SchemaType;
 import moldau.registry.rest.RegistryClient;
 
 /// One produce request of Confluent's API v3. Each record gets a report of its own, in the order of the records.

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.client.Received;
-import moldau.records.format.SchemaType;
+import moldau.records.subject.SchemaType;
 import moldau.tables.place.TableDraft;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import moldau.client.Received;
-import moldau.records.format.SchemaType;
+import moldau.records.subject.SchemaType;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;
 import moldau.tables.rows.RecordFormat;

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 import moldau.client.Received;
-import moldau.records.format.SchemaType;
+import moldau.records.subject.SchemaType;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;
 import org.junit.jupiter.api.AfterEach;

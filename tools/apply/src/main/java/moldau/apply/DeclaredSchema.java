@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Map;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
-import moldau.records.format.SchemaFile;
-import moldau.records.format.SchemaType;
 import moldau.records.json.JsonFields;
 import moldau.records.json.PlainJson;
 import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SchemaFile;
+import moldau.records.subject.SchemaType;
 
 /// One version of a subject, as a file has it.
 ///

@@ -6,7 +6,7 @@ package moldau.records.format;
 /// @param isLenient whether a JSON writer is trusted to send no property that its schema does not name
 public record Comparison(boolean isBackward, boolean isLenient) {
     /// The conflict of a field whose values change, given the field's names in both versions.
-    Conflict change(String ofReader, String ofWriter, String how) {
+    public Conflict change(String ofReader, String ofWriter, String how) {
         return new Conflict(ofReader + ": " + how, isBackward ? ofWriter : ofReader);
     }
 }

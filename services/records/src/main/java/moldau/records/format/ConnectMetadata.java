@@ -22,15 +22,15 @@ public record ConnectMetadata(String name, Integer version, String doc, String t
     public static final String DEFAULT = "connect.default";
     public static final String INTERNAL_TYPE = "connect.internal.type";
     public static final String MAP_KEY = "connect.map.key";
-    static final String INDEX = "connect.index";
+    public static final String INDEX = "connect.index";
     /// The parameters of a decimal.
     public static final String SCALE = "scale";
     public static final String PRECISION = "connect.decimal.precision";
 
-    static final ConnectMetadata NONE = of(Map.of());
+    public static final ConnectMetadata NONE = of(Map.of());
 
     /// @param properties by the names that they have in Avro
-    static ConnectMetadata of(Map<String, ?> properties) {
+    public static ConnectMetadata of(Map<String, ?> properties) {
         var parameters = new LinkedHashMap<String, String>();
         if (properties.get(PARAMETERS) instanceof Map<?, ?> given) {
             given.forEach((name, value) -> parameters.put(name.toString(), String.valueOf(value)));
@@ -43,7 +43,7 @@ public record ConnectMetadata(String name, Integer version, String doc, String t
 
     /// Whether a default that no source has noted belongs to the Connect schema too. JDBC sinks cannot create a column
     /// for a list that has a default, and `[]` is common in the schemas of applications.
-    static boolean adoptsDefaultOf(DataType type) {
+    public static boolean adoptsDefaultOf(DataType type) {
         return !(type instanceof DataType.ListOf || type instanceof DataType.MapOf
                 || type.spelled() instanceof DataType.Fields);
     }
@@ -55,7 +55,7 @@ public record ConnectMetadata(String name, Integer version, String doc, String t
     }
 
     /// The scale of a decimal; null if there is none.
-    Integer scale() {
+    public Integer scale() {
         return integer(parameters.get(SCALE));
     }
 
@@ -63,7 +63,7 @@ public record ConnectMetadata(String name, Integer version, String doc, String t
         return value instanceof String text ? text : null;
     }
 
-    static Integer integer(Object value) {
+    public static Integer integer(Object value) {
         if (value instanceof Number number) return number.intValue();
         return value instanceof String text && text.matches("-?\\d{1,9}") ? Integer.valueOf(text) : null;
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import moldau.records.json.PlainJson;
-import org.apache.avro.Schema;
 
 /// How a schema stores a value, at every level, in terms that all formats share. It describes what
 /// [ParsedSchema#decode] gives in the stored spelling. Whoever reads values takes their [ValueType] instead.
@@ -127,33 +127,37 @@ public sealed interface DataType {
         }
     }
 
+    /// What a record of Avro says about reading its older versions. The functions take the name of a field.
+    record AvroRules(
+            Set<String> aliases, Function<String, Set<String>> fieldAliases, Function<String, Object> defaults) {}
+
     /// A record, an object or a message. It may contain itself, so it is equal only to itself.
     final class Fields implements DataType {
         private final Map<String, DataType> types = new LinkedHashMap<>();
         private final Map<String, Declaration> declarations = new HashMap<>();
         private final String name;
         private final ConnectMetadata connect;
-        /// Null unless it is a record of Avro, which has rules of its own for reading older versions.
-        private Schema avro;
+        /// Null unless it is a record of Avro.
+        private AvroRules avro;
 
-        Fields(String name, ConnectMetadata connect) {
+        public Fields(String name, ConnectMetadata connect) {
             this.name = name;
             this.connect = connect;
         }
 
         /// Adds a field. Called only while the type is being built from a schema.
-        void add(String field, Declaration declaration) {
+        public void add(String field, Declaration declaration) {
             types.put(field, declaration.type());
             declarations.put(field, declaration);
         }
 
         /// Called only while the type is being built from a schema.
-        void setAvro(Schema record) {
-            avro = record;
+        public void setAvro(AvroRules rules) {
+            avro = rules;
         }
 
         Set<String> aliasesOf(String field) {
-            return avro == null ? Set.of() : avro.getField(field).aliases();
+            return avro == null ? Set.of() : avro.fieldAliases.apply(field);
         }
 
         /// A field's declaration, with the default that a value of an older version gets. In Avro, that is the field's
@@ -161,12 +165,12 @@ public sealed interface DataType {
         Declaration forOlderValues(String field) {
             Declaration own = declaration(field);
             return avro == null ? own : new Declaration(own.type(), own.isRequired(),
-                    () -> AvroDefaults.alone(avro.getField(field)).get(field), own.connect());
+                    () -> avro.defaults.apply(field), own.connect());
         }
 
         /// Whether this is a later version of that record, and not the type of another event.
         boolean reads(Fields written) {
-            return avro == null || avro.getAliases().contains(written.name)
+            return avro == null || avro.aliases.contains(written.name)
                     || ("." + name).endsWith("." + written.name.substring(written.name.lastIndexOf('.') + 1));
         }
 

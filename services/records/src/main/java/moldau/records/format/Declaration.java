@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 /// @param symbols the numbers of a Protobuf enum by their names; otherwise empty
 public record Declaration(DataType type, boolean isRequired, Supplier<Object> defaultValue, int number,
         Map<String, Integer> symbols, ConnectMetadata connect) {
-    static final Supplier<Object> NO_DEFAULT = () -> null;
+    public static final Supplier<Object> NO_DEFAULT = () -> null;
     public static final Declaration OPEN = of(DataType.Simple.ANY);
 
-    Declaration(DataType type, boolean isRequired, Supplier<Object> defaultValue, ConnectMetadata connect) {
+    public Declaration(DataType type, boolean isRequired, Supplier<Object> defaultValue, ConnectMetadata connect) {
         this(type, isRequired, defaultValue, 0, Map.of(), connect);
     }
 

@@ -86,7 +86,7 @@ public enum LogicalType {
 
     /// @param name of a Connect schema or a Protobuf message
     /// @return null if the name has no special meaning
-    static LogicalType named(String name) {
+    public static LogicalType named(String name) {
         return switch (name) {
             case "org.apache.kafka.connect.data.Date", "io.debezium.time.Date" -> EPOCH_DAYS;
             case "org.apache.kafka.connect.data.Timestamp" -> EPOCH_MILLIS;
@@ -122,7 +122,7 @@ public enum LogicalType {
     }
 
     /// Gives a type this meaning, unless its values are spelled in another way.
-    DataType on(DataType type, Integer scale) {
+    public DataType on(DataType type, Integer scale) {
         Set<String> fields = type instanceof DataType.Fields record ? record.types().keySet() : Set.of();
         boolean fits = switch (this) {
             case DATE_TEXT, TIMESTAMP_TEXT, LOCAL_TEXT, TIME_TEXT, DURATION_TEXT -> type == DataType.Simple.TEXT;

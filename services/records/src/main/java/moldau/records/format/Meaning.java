@@ -5,7 +5,7 @@ import java.util.Objects;
 
 /// What the bytes of a single value stand for. This is the table by which all formats decide whether a value keeps its
 /// meaning in another version. It presumes that the reader can decode those bytes.
-sealed interface Meaning {
+public sealed interface Meaning {
     /// What Confluent's converter assumes for a decimal that names no precision.
     int USUAL_PRECISION = 64;
 

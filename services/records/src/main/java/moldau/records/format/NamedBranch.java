@@ -12,7 +12,7 @@ public final class NamedBranch extends AbstractMap<String, Object> {
     private final String name;
     private final Object value;
 
-    NamedBranch(String name, Object value) {
+    public NamedBranch(String name, Object value) {
         this.name = name;
         this.value = value;
     }

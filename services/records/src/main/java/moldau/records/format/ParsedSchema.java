@@ -95,6 +95,11 @@ public interface ParsedSchema {
         return false;
     }
 
+    /// Whether a number in the place of a time counts that time's units, as in Avro.
+    default boolean countsTimes() {
+        return false;
+    }
+
     /// Streams the bytes after the schema id into a sink, as they are stored. A [MeaningSink] gives them their meaning.
     /// A payload that is corrupt in a field that the sink does not want is refused all the same.
     ///

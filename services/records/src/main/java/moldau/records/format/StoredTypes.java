@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps the types of a schema that encodes values, because finding them takes longer than encoding one. Thread-safe.
-final class StoredTypes {
+public final class StoredTypes {
     private final Map<String, DataType> byMessage = new ConcurrentHashMap<>();
 
     /// @param message of Protobuf; null for other formats
-    DataType of(ParsedSchema schema, String message) {
+    public DataType of(ParsedSchema schema, String message) {
         return byMessage.computeIfAbsent(String.valueOf(message), _ -> {
             try {
                 return schema.type(message);

@@ -55,7 +55,7 @@ public final class ValuePlan {
     public static ValuePlan of(ParsedSchema writer, ParsedSchema latest, String message) {
         boolean evolves = latest != null && latest != writer && latest.getClass() == writer.getClass();
         return new ValuePlan(writer.declaration(message), evolves ? latest.declaration(message) : Declaration.OPEN,
-                writer instanceof AvroSchema, new HashMap<>());
+                writer.countsTimes(), new HashMap<>());
     }
 
     /// Whether no schema says anything about the values.

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import moldau.base.Printable;
-import moldau.records.format.SchemaType;
 import moldau.records.json.JsonFields;
 import moldau.records.json.PlainJson;
 

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.records.format.DataType;
 import moldau.records.format.EpochUnit;
-import moldau.records.format.SchemaType;
 import moldau.records.format.TimeText;
 import moldau.records.format.TimeValue;
+import moldau.records.subject.SchemaType;
 
 /// Fits what people and programs write to the times and floats of a schema. Times are read by [TimeText]. Numbers for
 /// times are checked, because Avro would read any number in the field's own unit, so that Unix seconds would become a

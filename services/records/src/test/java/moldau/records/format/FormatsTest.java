@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
+import moldau.records.subject.SchemaType;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;

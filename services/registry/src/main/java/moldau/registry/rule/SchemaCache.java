@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import moldau.records.format.ParsedSchema;
-import moldau.records.format.SchemaType;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SchemaType;
 import moldau.records.subject.SubjectNames;
 import moldau.records.subject.SubjectVersion;
 

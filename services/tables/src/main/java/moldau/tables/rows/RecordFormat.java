@@ -2,8 +2,8 @@ package moldau.tables.rows;
 
 import java.util.LinkedHashMap;
 import moldau.records.format.ParsedSchema;
-import moldau.records.format.SchemaType;
 import moldau.records.json.PlainJson;
+import moldau.records.subject.SchemaType;
 import moldau.records.value.ReadAs;
 
 /// How the user wants a topic's records to be read.

@@ -12,9 +12,9 @@ import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Terminal;
-import moldau.records.format.SchemaFile;
-import moldau.records.format.SchemaType;
 import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SchemaFile;
+import moldau.records.subject.SchemaType;
 import moldau.registry.rule.Candidate;
 
 /// Reads a schema from a file in any common encoding, with its type and references from the command's options.

@@ -13,12 +13,12 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import moldau.records.format.MeaningSink;
 import moldau.records.format.ParsedSchema;
-import moldau.records.format.SchemaType;
 import moldau.records.format.ValuePlan;
 import moldau.records.format.ValueTree;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
+import moldau.records.subject.SchemaType;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

@@ -1,0 +1,2 @@
+/// Avro. [AvroSchema] is the entry.
+package moldau.records.avro;

@@ -1,0 +1,2 @@
+/// JSON Schema. [JsonSchema] is the entry.
+package moldau.records.jsonschema;

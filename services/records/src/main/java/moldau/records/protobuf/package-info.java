@@ -1,0 +1,2 @@
+/// Protobuf. [ProtobufSchema] is the entry.
+package moldau.records.protobuf;
