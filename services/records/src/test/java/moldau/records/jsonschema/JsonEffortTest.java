@@ -46,6 +46,11 @@ class JsonEffortTest {
                         + link.formatted("{'$ref':'#/$defs/" + (i + 1 + step * step) % count + "'}")) + "}}") + "}}";
     }
 
+    private static String events(int kinds, String more) {
+        return "{'oneOf':[" + joined(kinds, i -> "{" + CLOSED + "{" + more + "'kind':{'const':" + i + "},"
+                + "'cause':{'$ref':'#'}}}") + "]}";
+    }
+
     @Test
     void oneOfManyLinkedEntitiesCanGainAPropertyAndCannotLoseIt() {
         for (String link : List.of("%s", "{'anyOf':[{'type':'null'},%s]}", "{'type':'array','items':%s}",
@@ -69,11 +74,9 @@ class JsonEffortTest {
 
     @Test
     void allKindsOfAnEventCanGainAProperty() {
-        String events = "{'oneOf':[" + joined(1_000, i -> "{" + CLOSED + "{MORE'kind':{'const':" + i + "},"
-                + "'cause':{'$ref':'#'}}}") + "]}";
-
-        assertEquals(List.of(), conflicts(events.replace("MORE", NOTE), events.replace("MORE", "")));
-        assertTrue(conflicts(events.replace("MORE", ""), events.replace("MORE", NOTE)).getFirst().contains("oneOf"));
+        assertEquals(List.of(), conflicts(events(1_000, NOTE), events(1_000, "")));
+        // A refusal has tried each kind of the reader for each of the writer.
+        assertTrue(conflicts(events(200, ""), events(200, NOTE)).getFirst().contains("oneOf"));
     }
 
     @Test
