@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 ///   a tag.
 /// - A changed test chooses itself, and a helper or a resource the tests that use it.
 /// - Any other file chooses the tests that name it. Unless it is a page, it also chooses all short tests.
-/// - A file of the build chooses all parts but the optional ones.
+/// - A file of the build chooses all parts but the optional ones. That takes all the time that a run has, so such a
+///   change singles out no slow test.
 final class Choice {
     private static final Pattern BUILD = Pattern.compile("^(pom\\.xml|\\.mvn/.*|\\.ci/(run|install\\.sh))$");
     private static final Pattern PAGE = Pattern.compile("^(docs|site)/.*|(?!.*/src/).*\\.md");
@@ -32,6 +33,7 @@ final class Choice {
     private final Set<String> affectedModules = new TreeSet<>();
     /// The tests that run whatever their part and their module are.
     private final Set<SourceOfTests> singled = new HashSet<>();
+    private boolean isBuildChanged;
 
     private Choice(Project project) {
         this.project = project;
@@ -67,6 +69,7 @@ final class Choice {
             return;
         }
         boolean isOfBuild = BUILD.matcher(path).matches();
+        isBuildChanged |= isOfBuild;
         for (Part part : Part.values()) {
             if (isOfBuild ? !part.isOptional() : part.isDueAfter(path)) parts.putIfAbsent(part, path);
         }
@@ -138,15 +141,19 @@ final class Choice {
 
     /// Returns the classes whose long tests run.
     List<SourceOfTests> longTests() {
-        return project.sources(each -> each.isRun() && !each.parts().isEmpty() && (singled.contains(each)
-                || affectedModules.contains(each.module) && each.parts().stream().anyMatch(parts::containsKey)));
+        return project.sources(each -> each.isRun() && each.parts().stream().anyMatch(part -> runs(each, part)));
+    }
+
+    private boolean runs(SourceOfTests test, Part part) {
+        if (affectedModules.contains(test.module) && parts.containsKey(part)) return true;
+        return singled.contains(test) && !(part == Part.SLOW && isBuildChanged);
     }
 
     /// Returns the parts of which at least one long test runs.
     Set<Part> partsOfLongTests() {
         var found = EnumSet.noneOf(Part.class);
         for (SourceOfTests each : longTests()) {
-            each.parts().stream().filter(part -> singled.contains(each) || parts.containsKey(part)).forEach(found::add);
+            each.parts().stream().filter(part -> runs(each, part)).forEach(found::add);
         }
         return found;
     }

@@ -189,6 +189,7 @@ class ChoiceTest {
         Choice changed = after(TRIALS + "nodes/GaugeTwinsTest.java");
         assertEquals(Set.of(Part.SLOW), changed.partsOfLongTests());
         assertEquals(Set.of("GaugeTwinsTest"), names(changed.longTests()));
+        assertEquals(after("pom.xml").longTests(), after("pom.xml", TRIALS + "nodes/GaugeTwinsTest.java").longTests());
     }
 
     @Test
