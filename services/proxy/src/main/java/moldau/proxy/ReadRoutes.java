@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import moldau.client.Received;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.RecordReader.Read;
@@ -170,7 +171,7 @@ final class ReadRoutes {
                 out.flush();
                 beatNanos = System.nanoTime() + BEAT_NANOS;
             }
-            Read read = reading.poll(hasUnsent ? Duration.ZERO : Duration.ofMillis(500));
+            Read read = poll(http, reading, hasUnsent ? Duration.ZERO : Duration.ofMillis(500));
             if (read == null) {
                 if (hasUnsent) out.flush();
                 hasUnsent = false;
@@ -184,6 +185,16 @@ final class ReadRoutes {
             // The id comes last, because some clients resume from it even if the rest of its event has not arrived.
             out.write(bytes("\nid: " + reading.cursor() + "\n\n"));
             hasUnsent = true;
+        }
+    }
+
+    /// A credential can end during the wait. The caller then hears that, and not how a broker has refused the reader.
+    private static Read poll(Call http, TopicReading reading, Duration wait) {
+        try {
+            return reading.poll(wait);
+        } catch (Refused e) {
+            http.checkCredential();
+            throw e;
         }
     }
 

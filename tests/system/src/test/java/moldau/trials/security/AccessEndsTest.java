@@ -339,7 +339,8 @@ class AccessEndsTest {
             assertRefused(byToken);
             assertRefused(consumer);
             assertEquals(401, browser.get("/api/topics").statusCode());
-            assertTrue(events.body().anyMatch(each -> each.contains("no longer valid")));
+            List<String> sent = events.body().toList();
+            assertTrue(sent.stream().anyMatch(each -> each.contains("no longer valid")), sent::toString);
             assertEquals(401, browser.call("first", "GET", proxy + instance + "/subscription", ""));
             assertEquals(404, browser.call("second", "GET", proxy + instance + "/subscription", ""));
         }
