@@ -107,7 +107,7 @@ final class ShareFetches {
         var both = new Gather<Boolean>(request, _ -> {
             ShareFetchResponse response = answer.fetched(lockMs(request, member));
             if (hasJobs(response)) request.client().holdsJobsFor(response.acquisitionLockTimeoutMs());
-            else if (body.maxRecords() > 0) request.client().holdsNoJobs();
+            else if (body.maxRecords() > 0) request.client().gotNoJobs();
             observer.shareFetched(request, step.rotation() == null ? List.of() : step.rotation().topics(), response);
             responder.send(response::write);
         });
@@ -195,6 +195,7 @@ final class ShareFetches {
             release(request, member, step.released());
             done.run();
         });
+        if (!acks.isEmpty()) request.client().acknowledgesJobs();
         if (!step.released().isEmpty()) request.client().whenClosed(member, null);
         for (ShareAcknowledgements each : acks) {
             var slot = gather.slot();

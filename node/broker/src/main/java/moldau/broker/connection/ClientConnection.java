@@ -361,9 +361,14 @@ public final class ClientConnection implements Connection.Events, Guard {
         dismissal.holdsJobsUntil(clock.nanosIn(lockMs));
     }
 
+    /// A queue's worker acknowledges jobs.
+    public void acknowledgesJobs() {
+        dismissal.acknowledgesJobs();
+    }
+
     /// A queue's worker has asked for more jobs, and got none.
-    public void holdsNoJobs() {
-        dismissal.holdsNoJobs();
+    public void gotNoJobs() {
+        dismissal.gotNoJobs();
     }
 
     private String goneCredential() {

@@ -53,6 +53,7 @@ final class Dismissal {
     private long graceNanos;
     private boolean carriesRecords;
     private boolean holdsJobs;
+    private boolean hasAcknowledged;
     private long locksEndNanos;
 
     boolean hasBegun() {
@@ -76,11 +77,17 @@ final class Dismissal {
 
     void holdsJobsUntil(long nanos) {
         holdsJobs = true;
+        hasAcknowledged = false;
         locksEndNanos = nanos;
     }
 
-    void holdsNoJobs() {
-        holdsJobs = false;
+    void acknowledgesJobs() {
+        hasAcknowledged = true;
+    }
+
+    /// Apache's worker may go on fetching while it works, so a fetch alone does not show that it is done.
+    void gotNoJobs() {
+        if (hasAcknowledged) holdsJobs = false;
     }
 
     /// Whether a request may be read. The first one that may not holds up all later ones, so it ends the wait for them.
