@@ -32,8 +32,8 @@ import moldau.wire.message.ProduceRequest;
 final class Producing implements Shard.Written {
     private static final short ALL = -1;
     private static final short NONE = 0;
-    /// A request's timeout is for its replicas only, and may be 0. A batch that is still on its way into the log gets
-    /// this much more time, so many times at most.
+    /// A request's timeout is for the followers only, and may be 0. A batch that is still on its way into the log, or
+    /// waits for nothing but the leader's flush, gets this much more time, so many times at most.
     private static final long GRACE_NANOS = 50_000_000;
     private static final int GRACES_MAX = 20;
     /// Half the default `batch.size`. A producer that sends smaller batches has no backlog.
@@ -112,7 +112,8 @@ final class Producing implements Shard.Written {
     }
 
     private void timeUp() {
-        if (!answered && graces++ < GRACES_MAX && parts.stream().anyMatch(part -> !part.done && !part.awaitsReplicas)) {
+        boolean awaitsLeader = parts.stream().anyMatch(part -> !part.done && !part.awaitsFollowers);
+        if (!answered && awaitsLeader && graces++ < GRACES_MAX) {
             timer = home.loop().at(home.clock().nowNanos() + GRACE_NANOS, request.task(this::timeUp));
             return;
         }
@@ -171,7 +172,7 @@ final class Producing implements Shard.Written {
         private SchemaWrites.Write schemaWrite;
         private long lastOffset = -1;
         private volatile boolean done;
-        private volatile boolean awaitsReplicas;
+        private volatile boolean awaitsFollowers;
         short error;
         String message;
         long baseOffset = -1;
@@ -331,7 +332,8 @@ final class Producing implements Shard.Written {
                 if (!partition.isGone()) refused.noSpace(partition.directory(), partition);
                 refuse(Errors.KAFKA_STORAGE_ERROR, "the disk is full or has failed");
             } else if (wantsAll()) {
-                awaitsReplicas = lastOffset >= partition.log().highWatermark();
+                awaitsFollowers = lastOffset >= partition.log().highWatermark()
+                        && partition.isLeader() && partition.leading().hasInSyncFollower(_ -> true);
                 partition.shard().oversight().awaited(partition, lastOffset + 1);
                 partition.whenCommitted(lastOffset + 1, this);
             } else if (body.acks() == NONE) {
