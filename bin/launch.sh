@@ -241,10 +241,12 @@ launch() {
   esac
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
-  # A query, a search or a table may read millions of records, so the optimizing compiler pays there as it does in a node.
+  # The optimizing compiler pays in a node, and in the commands that may handle millions of records.
   if [ "${1:-}" = sql ]; then find_duckdb; more_jars=":$DUCKDB/*"
   elif [ "${1:-}" = table ]; then find_duckdb; more_jars=":$DUCKDB/*:$LIB/tables/*"
-  elif [ "${MOLDAU_ROLE:-}" != server ] && [[ ! ${1:-} =~ ^(analytics|console)$ ]]; then args+=(-XX:TieredStopAtLevel=1); fi
+  elif [ "${MOLDAU_ROLE:-}" != server ] && [[ ! ${1:-} =~ ^(analytics|console|produce|consume|replay)$ ]]; then
+    args+=(-XX:TieredStopAtLevel=1)
+  fi
   # A node that restarts may have a new address. Java would remember the old one for 30 seconds, and a missing one for 10.
   [ "${MOLDAU_ROLE:-}" != server ] || args+=(-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1)
   # Web analytics keeps its state stores on the heap.
