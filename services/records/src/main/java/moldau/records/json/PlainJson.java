@@ -17,11 +17,12 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.SerializableString;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.json.JsonWriteFeature;
 
-/// JSON as maps in the order of the text, lists, texts, `BigDecimal`, booleans and null. The parser bounds depth and
+/// JSON as maps in the order of the text, lists, texts, `BigDecimal`, booleans and null. [JsonLimits] bounds depth and
 /// sizes.
 public final class PlainJson {
     /// The estimated memory of a parsed number, string or map entry, without its characters.
@@ -29,10 +30,10 @@ public final class PlainJson {
     /// The estimated memory of a parsed map or list, without its entries.
     public static final int CONTAINER_BYTES = 112;
 
-    private static final JsonFactory STRICT = new JsonFactory();
-    private static final JsonFactory COMMENTED = JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+    private static final JsonFactory STRICT = JsonLimits.factory().build();
+    private static final JsonFactory COMMENTED = JsonLimits.factory().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .build();
-    private static final JsonFactory OF_RECORDS = JsonFactory.builder()
+    private static final JsonFactory OF_RECORDS = JsonLimits.factory()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS).build();
     /// Larger exponents are rejected, because arithmetic with `1e999999999` would take minutes.
     private static final int EXPONENT_MAX = 10_000;
@@ -62,7 +63,11 @@ public final class PlainJson {
         return switch (value) {
             case Double number -> !Double.isFinite(number);
             case Map<?, ?> map -> hasNotFinite(map.values());
-            case Collection<?> all -> all.stream().anyMatch(PlainJson::hasNotFinite);
+            case Collection<?> all -> {
+                // A stream would take ten frames of the stack for each level.
+                for (Object each : all) if (hasNotFinite(each)) yield true;
+                yield false;
+            }
             case null, default -> false;
         };
     }
@@ -98,7 +103,7 @@ public final class PlainJson {
     public static String complaint(JacksonException e) {
         String where = e.getLocation() == null ? ""
                 : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
-        return "malformed JSON" + where + ": " + reason(e);
+        return (e instanceof StreamConstraintsException ? "JSON" : "malformed JSON") + where + ": " + reason(e);
     }
 
     /// What a parser has found wrong, without its advice to programmers.
@@ -226,7 +231,11 @@ public final class PlainJson {
 
     /// The same value with the names of all objects in alphabetical order.
     public static Object sorted(Object value) {
-        if (value instanceof List<?> list) return list.stream().map(PlainJson::sorted).toList();
+        if (value instanceof List<?> list) {
+            var items = new ArrayList<Object>(list.size());
+            for (Object each : list) items.add(sorted(each));
+            return items;
+        }
         if (!(value instanceof Map<?, ?> map)) return value;
         var sorted = new TreeMap<String, Object>();
         map.forEach((name, each) -> sorted.put((String) name, sorted(each)));
