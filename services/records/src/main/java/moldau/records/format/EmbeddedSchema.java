@@ -2,26 +2,33 @@ package moldau.records.format;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Printable;
 import moldau.records.format.DataType.Simple;
 import moldau.records.json.PlainJson;
+import moldau.records.json.ReusedParser;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /// A key or a value together with its schema, as Kafka Connect's `JsonConverter` writes them by default. Both parts
 /// are JSON.
 public record EmbeddedSchema(ByteBuffer schema, ByteBuffer payload) {
-    private static final ByteBuffer BEGINNING = StandardCharsets.US_ASCII.encode("{\"schema\":{\"type\":");
+    private static final byte[] BEGINNING = "{\"schema\":{\"type\":".getBytes(StandardCharsets.US_ASCII);
     private static final int SCHEMA_POSITION = "{\"schema\":".length();
 
     /// Returns null for any other bytes.
     public static EmbeddedSchema of(ByteBuffer json) {
+        int first = json.arrayOffset() + json.position();
+        int last = first + Math.min(json.remaining(), BEGINNING.length);
+        return Arrays.equals(json.array(), first, last, BEGINNING, 0, BEGINNING.length) ? split(json) : null;
+    }
+
+    private static EmbeddedSchema split(ByteBuffer json) {
         int from = json.position();
-        if (json.remaining() < BEGINNING.limit() || !json.slice(from, BEGINNING.limit()).equals(BEGINNING)) return null;
-        try (JsonParser in = JsonReading.parser(json)) {
+        try {
+            ReusedParser in = ReusedParser.of(json);
             in.nextToken();
             in.nextName();
             in.nextToken();
@@ -32,7 +39,7 @@ public record EmbeddedSchema(ByteBuffer schema, ByteBuffer payload) {
             if (in.skipChildren().nextToken() != JsonToken.END_OBJECT) return null;
             int end = (int) in.currentTokenLocation().getByteOffset();
             ByteBuffer schema = json.slice(from + SCHEMA_POSITION, schemaEnd - SCHEMA_POSITION);
-            return in.nextToken() != null ? null : new EmbeddedSchema(schema, json.slice(from + start, end - start));
+            return in.finish() ? new EmbeddedSchema(schema, json.slice(from + start, end - start)) : null;
         } catch (JacksonException _) {
             return null;
         }

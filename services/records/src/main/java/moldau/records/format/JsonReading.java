@@ -4,18 +4,14 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
+import moldau.records.json.ReusedParser;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
 
 /// Streams JSON into a sink. A number is an integer if it is written as one and has 64 bits. It is a double if it has
 /// an exponent and a double has all its digits, and otherwise a decimal.
 public final class JsonReading {
-    private static final JsonFactory JSON = JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION)
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
     /// A decimal number with at most this many digits comes back from a double.
     private static final int EXACT_DIGITS_MAX = 15;
 
@@ -27,10 +23,11 @@ public final class JsonReading {
         if (meter != MemoryMeter.UNLIMITED) {
             meter.need(PlainJson.treeBytes(json.array()) + (long) json.remaining() * DecodingLimits.CHAR_BYTES);
         }
-        try (JsonParser in = parser(json)) {
+        try {
+            ReusedParser in = ReusedParser.of(json);
             if (in.nextToken() == null) throw new IllegalArgumentException("malformed JSON: the text is empty");
             value(in, hasSchema, sink);
-            if (in.nextToken() != null) {
+            if (!in.finish()) {
                 throw new IllegalArgumentException("malformed JSON: the text contains more than one value");
             }
         } catch (JacksonException e) {
@@ -38,12 +35,7 @@ public final class JsonReading {
         }
     }
 
-    static JsonParser parser(ByteBuffer json) {
-        return JSON.createParser(ObjectReadContext.empty(), json.array(), json.arrayOffset() + json.position(),
-                json.remaining());
-    }
-
-    private static void value(JsonParser in, boolean hasSchema, ValueSink sink) {
+    private static void value(ReusedParser in, boolean hasSchema, ValueSink sink) {
         switch (in.currentToken()) {
             case START_OBJECT -> {
                 sink.beginObject(null);
@@ -70,16 +62,14 @@ public final class JsonReading {
         }
     }
 
-    private static void fraction(JsonParser in, boolean hasSchema, ValueSink sink) {
+    private static void fraction(ReusedParser in, boolean hasSchema, ValueSink sink) {
         if (PlainJson.isNotFinite(in)) {
             if (hasSchema || !Double.isNaN(in.getDoubleValue())) sink.real(in.getDoubleValue());
             else sink.nothing();
             return;
         }
-        String text = in.getString();
-        BigDecimal number = PlainJson.number(text);
-        boolean hasExponent = text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
-        if (hasExponent && fitsDouble(number)) sink.real(number.doubleValue());
+        BigDecimal number = PlainJson.number(in);
+        if (in.hasExponent() && fitsDouble(number)) sink.real(number.doubleValue());
         else sink.decimal(number);
     }
 

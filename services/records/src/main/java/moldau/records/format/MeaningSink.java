@@ -13,7 +13,9 @@ import moldau.records.json.PlainJson;
 public final class MeaningSink implements ValueSink {
     /// An unfinished list or object. Frames are used again for each value.
     private static final class Frame {
+        /// The fields so far. They are noted only where missing ones have to be added.
         private final BitSet seen = new BitSet();
+        private ObjectPlan.Step previous;
         private ValuePlan plan;
         private FieldSelection wanted;
         private ValueSink out;
@@ -54,10 +56,6 @@ public final class MeaningSink implements ValueSink {
         ValueTree.push(!plan.becomesList ? meant : plan.isUnwritten(stored) ? List.of() : List.of(meant), out);
     }
 
-    private boolean isPlainly(DataType type) {
-        return !plan.becomesList && plan.scalar.type == type;
-    }
-
     @Override
     public void nothing() {
         out.nothing();
@@ -65,7 +63,8 @@ public final class MeaningSink implements ValueSink {
 
     @Override
     public void bool(boolean value) {
-        convert(value);
+        if (plan.scalar.keepsBooleans && !plan.becomesList) out.bool(value);
+        else convert(value);
     }
 
     @Override
@@ -76,19 +75,20 @@ public final class MeaningSink implements ValueSink {
 
     @Override
     public void real(double value) {
-        if (isPlainly(DataType.Simple.DOUBLE)) out.real(value);
+        if (plan.scalar.keepsDoubles && !plan.becomesList) out.real(value);
         else convert(value);
     }
 
     @Override
     public void real(float value) {
-        if (isPlainly(DataType.Simple.FLOAT)) out.real(value);
+        if (plan.scalar.type == DataType.Simple.FLOAT && !plan.becomesList) out.real(value);
         else convert(value);
     }
 
     @Override
     public void decimal(BigDecimal value) {
-        convert(value);
+        if (plan.scalar.keepsDecimals && !plan.becomesList) out.decimal(value);
+        else convert(value);
     }
 
     @Override
@@ -142,7 +142,8 @@ public final class MeaningSink implements ValueSink {
     public void beginObject(String typeName) {
         Frame frame = enter();
         frame.object = plan.object(typeName);
-        frame.seen.clear();
+        frame.previous = null;
+        if (!frame.object.added.isEmpty()) frame.seen.clear();
         if (plan.becomesList) out.beginList();
         if (frame.object.logical != null) out = new ValueTree(false);
         out.beginObject(frame.object.name);
@@ -151,21 +152,34 @@ public final class MeaningSink implements ValueSink {
     @Override
     public boolean field(String name) {
         Frame frame = frames.get(depth - 1);
-        boolean isPart = frame.object.logical != null;
-        ObjectPlan.Step step = isPart ? null : frame.object.step(name);
-        wanted = isPart || frame.plan.becomesList ? FieldSelection.ALL
-                : step == null ? frame.wanted.field(name) : step.within(frame.wanted);
-        if (step != null) frame.seen.set(step.index);
-        if (wanted == null || step == null && frame.object.hidden.contains(name)) return false;
-        plan = step == null ? frame.object.others : step.plan();
-        if (step != null && step.name.length() > name.length()) count(step.name.length());
-        return out.field(step == null ? name : step.name);
+        ObjectPlan object = frame.object;
+        boolean isPart = object.logical != null;
+        FieldSelection outer = isPart || frame.plan.becomesList ? FieldSelection.ALL : frame.wanted;
+        ObjectPlan.Step step = isPart ? null : object.step(name, frame.previous);
+        if (step == null) {
+            FieldSelection inner = outer.field(name);
+            return inner != null && !object.hidden.contains(name) && announce(name, inner, object.others);
+        }
+        frame.previous = step;
+        if (!object.added.isEmpty()) frame.seen.set(step.index);
+        FieldSelection inner = step.within(outer);
+        if (inner == null) return false;
+        if (step.name.length() > name.length()) count(step.name.length());
+        return announce(step.name, inner, step.plan());
+    }
+
+    private boolean announce(String name, FieldSelection itsFields, ValuePlan itsPlan) {
+        wanted = itsFields;
+        plan = itsPlan;
+        return out.field(name);
     }
 
     @Override
     public void endObject() {
         Frame frame = frames.get(depth - 1);
-        for (ObjectPlan.Step each : frame.object.added) if (!frame.seen.get(each.index)) addMissing(each, frame);
+        if (!frame.object.added.isEmpty()) {
+            for (ObjectPlan.Step each : frame.object.added) if (!frame.seen.get(each.index)) addMissing(each, frame);
+        }
         ValueSink parts = out;
         parts.endObject();
         leave();

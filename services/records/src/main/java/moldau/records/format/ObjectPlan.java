@@ -20,8 +20,13 @@ final class ObjectPlan {
         private final Declaration written;
         private final Declaration latest;
         private ValuePlan plan;
+        private ValuePlan planOfMissing;
         private FieldSelection outer;
         private FieldSelection inner;
+        /// The field that came after this one in the last record.
+        private Step next;
+        /// The very object by which a reader has last named this field.
+        private String askedAs;
         private Object missing;
         /// The length of the name and the default as JSON; 0 until the default is known.
         private int chars;
@@ -40,8 +45,10 @@ final class ObjectPlan {
 
         /// What is wanted of this field. A reader asks for the same fields of every record.
         FieldSelection within(FieldSelection wanted) {
-            if (wanted != outer) inner = wanted.field(name);
-            outer = wanted;
+            if (wanted != outer) {
+                inner = wanted.field(name);
+                outer = wanted;
+            }
             return inner;
         }
 
@@ -60,7 +67,10 @@ final class ObjectPlan {
 
         /// The plan for [#missing], which is spelled as the latest version says.
         ValuePlan planOfMissing() {
-            return written == Declaration.OPEN ? plan() : others.below(latest, latest);
+            if (planOfMissing == null) {
+                planOfMissing = written == Declaration.OPEN ? plan() : others.below(latest, latest);
+            }
+            return planOfMissing;
         }
     }
 
@@ -77,6 +87,8 @@ final class ObjectPlan {
     /// The dropped fields whose names the latest version has given to others.
     final Set<String> hidden = new HashSet<>();
     private final Map<String, Step> byWrittenName = new HashMap<>();
+    /// The field with which the last record began.
+    private Step first;
 
     ObjectPlan(ValuePlan entries) {
         name = null;
@@ -106,9 +118,19 @@ final class ObjectPlan {
         }
     }
 
-    /// Returns null for a field that neither schema declares.
-    Step step(String writtenName) {
-        return byWrittenName.get(writtenName);
+    /// Returns null for a field that neither schema declares. Records mostly have their fields in one order, and
+    /// readers use one string for each name, so that a name is seldom looked up.
+    ///
+    /// @param previous the record's last declared field so far, or null
+    Step step(String writtenName, Step previous) {
+        Step likely = previous == null ? first : previous.next;
+        if (likely != null && likely.askedAs == writtenName) return likely;
+        Step step = all.isEmpty() ? null : byWrittenName.get(writtenName);
+        if (step == null) return null;
+        step.askedAs = writtenName;
+        if (previous == null) first = step;
+        else previous.next = step;
+        return step;
     }
 
     /// The written names of the fields that Protobuf's numbers or Avro's aliases give another name.

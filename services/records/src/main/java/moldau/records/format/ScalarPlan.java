@@ -25,6 +25,9 @@ final class ScalarPlan {
     /// Whether these values mean what they are, so that they need not be boxed for [#meant].
     final boolean keepsIntegers;
     final boolean keepsTexts;
+    final boolean keepsBooleans;
+    final boolean keepsDoubles;
+    final boolean keepsDecimals;
     private final Declaration written;
     private final Declaration latest;
     /// Protobuf encodes enums and booleans as it does integers, so a later version may change between them.
@@ -40,6 +43,9 @@ final class ScalarPlan {
         type = isRenumbered || isPromoted(written.type(), latest.type()) ? latest.type() : written.type();
         keepsIntegers = !isRenumbered && (type == Simple.ANY || type == Simple.INT32 || type == Simple.INT64);
         keepsTexts = !isRenumbered && (type == Simple.ANY || type == Simple.TEXT);
+        keepsBooleans = !isRenumbered && (type == Simple.ANY || type == Simple.BOOLEAN);
+        keepsDoubles = type == Simple.ANY || type == Simple.DOUBLE;
+        keepsDecimals = type == Simple.ANY;
     }
 
     static boolean isInteger(Declaration place) {

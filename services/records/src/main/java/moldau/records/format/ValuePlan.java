@@ -29,6 +29,9 @@ public final class ValuePlan {
     /// Whether a Protobuf field has become repeated, so that its one value is a list.
     final boolean becomesList;
     private ValuePlan element;
+    /// The last answer of [#object], and the very string that it was asked with.
+    private ObjectPlan lastObject;
+    private String lastTypeName;
 
     private ValuePlan(Declaration written, Declaration latest, boolean countsTimes,
             Map<List<DataType>, ObjectPlan> shared) {
@@ -85,7 +88,11 @@ public final class ValuePlan {
 
     /// The plan of an object, whose name chooses among the records of a union.
     ObjectPlan object(String typeName) {
-        return objects.computeIfAbsent(typeName, this::objectNamed);
+        if (lastObject == null || typeName != lastTypeName) {
+            lastObject = objects.computeIfAbsent(typeName, this::objectNamed);
+            lastTypeName = typeName;
+        }
+        return lastObject;
     }
 
     private ObjectPlan objectNamed(String typeName) {

@@ -14,6 +14,8 @@ public final class FieldSelection {
     public static final FieldSelection NONE = new FieldSelection();
 
     private final Map<String, FieldSelection> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    /// Has a bit for the length of each selected name, modulo 64. Most other names are known by that alone.
+    private long lengths;
 
     private FieldSelection() {}
 
@@ -28,6 +30,7 @@ public final class FieldSelection {
     public FieldSelection within(String name) {
         var outer = new FieldSelection();
         outer.fields.put(name, this);
+        outer.lengths = 1L << name.length();
         return outer;
     }
 
@@ -36,6 +39,7 @@ public final class FieldSelection {
         var both = new FieldSelection();
         both.fields.putAll(fields);
         other.fields.forEach((name, each) -> both.fields.merge(name, each, FieldSelection::and));
+        both.lengths = lengths | other.lengths;
         return both;
     }
 
@@ -45,7 +49,8 @@ public final class FieldSelection {
 
     /// Returns what is used of a field, or null if nothing is.
     public FieldSelection field(String name) {
-        return isAll() ? ALL : fields.get(name);
+        if (isAll()) return ALL;
+        return (lengths & 1L << name.length()) == 0 ? null : fields.get(name);
     }
 
     /// The fields that are selected by name; empty for [#ALL].

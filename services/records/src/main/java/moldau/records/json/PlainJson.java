@@ -33,7 +33,7 @@ public final class PlainJson {
     private static final JsonFactory STRICT = JsonLimits.factory().build();
     private static final JsonFactory COMMENTED = JsonLimits.factory().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .build();
-    private static final JsonFactory OF_RECORDS = JsonLimits.factory()
+    static final JsonFactory OF_RECORDS = JsonLimits.factory()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS).build();
     /// Larger exponents are rejected, because arithmetic with `1e999999999` would take minutes.
     private static final int EXPONENT_MAX = 10_000;
@@ -128,9 +128,8 @@ public final class PlainJson {
                 while (parser.nextToken() != JsonToken.END_ARRAY) list.add(value(parser));
                 yield list;
             }
-            case VALUE_NUMBER_INT -> number(parser.getString());
-            case VALUE_NUMBER_FLOAT ->
-                    isNotFinite(parser) ? Double.valueOf(parser.getDoubleValue()) : number(parser.getString());
+            case VALUE_NUMBER_INT -> number(parser);
+            case VALUE_NUMBER_FLOAT -> isNotFinite(parser) ? Double.valueOf(parser.getDoubleValue()) : number(parser);
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             case VALUE_NULL -> null;
@@ -141,22 +140,31 @@ public final class PlainJson {
     /// Whether the current token is `NaN` or an infinity, without quotes.
     public static boolean isNotFinite(JsonParser parser) {
         if (parser.currentToken() != JsonToken.VALUE_NUMBER_FLOAT) return false;
-        String text = parser.getString();
-        return !Character.isDigit(text.charAt(text.length() - 1));
+        return parser.getStringCharacters()[parser.getStringOffset() + parser.getStringLength() - 1] > '9';
     }
 
     /// Unlike the parser's own skipping, this refuses the numbers that [#number] refuses.
     public static void skip(JsonParser parser) {
-        if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT && !isNotFinite(parser)) number(parser.getString());
+        if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT && !isNotFinite(parser)) number(parser);
         if (!parser.currentToken().isStructStart()) return;
         while (!parser.nextToken().isStructEnd()) skip(parser);
     }
 
     /// As `BigDecimal` reads a number, except that `-0.0` keeps its sign.
     public static BigDecimal number(String text) {
-        var number = new BigDecimal(text);
-        if (number.signum() == 0 && number.scale() > 0 && text.startsWith("-")) number = new NegativeZero(number);
+        return number(text.toCharArray(), 0, text.length());
+    }
+
+    /// As [#number(String)], for the finite number at which the parser is.
+    public static BigDecimal number(JsonParser parser) {
+        return number(parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength());
+    }
+
+    private static BigDecimal number(char[] chars, int from, int length) {
+        var number = new BigDecimal(chars, from, length);
+        if (number.signum() == 0 && number.scale() > 0 && chars[from] == '-') number = new NegativeZero(number);
         if (Math.abs((long) number.scale()) <= EXPONENT_MAX) return number;
+        var text = new String(chars, from, length);
         throw new IllegalArgumentException("the exponent of " + text + " exceeds " + EXPONENT_MAX);
     }
 

@@ -85,6 +85,11 @@ public final class RecordDecoder {
     private Found silence;
     /// The schema that [#find] has found, or null. A [Found] alone would not keep it from being collected.
     private ParsedSchema lastSchema;
+    /// What [#find] and [#plan] were last asked, and have answered. Most records have the schema of the one before.
+    private Named lastNamed;
+    private Found lastFound;
+    private Planned lastPlanned;
+    private ReadingPlan lastPlan;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
 
@@ -141,11 +146,9 @@ public final class RecordDecoder {
     /// @throws IllegalArgumentException if it is known already that it cannot be decoded
     /// @throws RegistryError if the registry does not give its schema
     public TypedValue typed(LatestSchemas latest, Received record) {
-        return switch (opened(latest, record)) {
-            case Opened opened -> opened.value;
-            case Decoded.Text text -> typed(ByteBuffer.wrap(text.text().getBytes(StandardCharsets.UTF_8)));
-            case null, default -> typed(ByteBuffer.wrap(record.value()));
-        };
+        Object found = opened(latest, record);
+        if (found instanceof Opened opened) return opened.value;
+        return typed(ByteBuffer.wrap(bytes((Decoded) found, record.value())));
     }
 
     /// As [#typed(LatestSchemas, Received)], by the writer's schema. Returns null if the value names none.
@@ -204,7 +207,7 @@ public final class RecordDecoder {
         if (bytes == null) return null;
         if (!choice.followsSchemas()) return choice.read(bytes, meter);
         ByteBuffer payload = ByteBuffer.wrap(bytes);
-        ByteBuffer header = part.inHeader(record.headers());
+        ByteBuffer header = record.headers().isEmpty() ? null : part.inHeader(record.headers());
         UUID guid = header == null ? null : SchemaMark.guid(header);
         int id = guid != null ? SchemaMark.NONE : part.read(header == null ? payload : header, record.headers());
         if (guid == null && id == SchemaMark.NONE) {
@@ -216,11 +219,14 @@ public final class RecordDecoder {
             payload = ByteBuffer.allocate(header.remaining() + bytes.length).put(header).put(bytes).flip();
         }
         var named = new Named(record.topic(), part, id, guid);
-        Found found = find(named);
-        if (lastSchema == null) return found.failure;
+        if (lastSchema == null || !named.equals(lastNamed)) {
+            lastFound = find(named);
+            lastNamed = named;
+        }
+        if (lastSchema == null) return lastFound.failure;
         try {
             ReadingPlan plan = plan(named, lastSchema.messageOf(payload), latest);
-            return plan == null ? silence.failure : new Opened(new TypedValue(plan, payload), found.type, named);
+            return plan == null ? silence.failure : new Opened(new TypedValue(plan, payload), lastFound.type, named);
         } catch (IllegalArgumentException e) {
             return new Decoded.Undecodable(ReadingPlan.mismatch(named.toString(), e));
         }
@@ -229,12 +235,21 @@ public final class RecordDecoder {
     /// Returns the plan for [#lastSchema], or null if the registry is unavailable, with the failure in `silence`.
     private ReadingPlan plan(Named named, String message, LatestSchemas latest) {
         var key = new Planned(named, message, latest != null);
+        if (lastPlan == null || !key.equals(lastPlanned)) {
+            lastPlan = plan(key, latest);
+            lastPlanned = key;
+        }
+        return lastPlan;
+    }
+
+    private ReadingPlan plan(Planned key, LatestSchemas latest) {
+        Named named = key.schema;
         Reference<ReadingPlan> kept = plans.get(key);
         ReadingPlan plan = kept == null ? null : kept.get();
         if (plan != null || latest != null && silence != null && silence.isFailing()) return plan;
         try {
             plan = new ReadingPlan(named.toString(), lastSchema, latest == null ? LatestSchemas.Latest.NONE
-                    : latest.of(named.topic, named.id, named.guid, lastSchema), message, meter);
+                    : latest.of(named.topic, named.id, named.guid, lastSchema), key.message, meter);
             if (plans.size() == PLANS_MAX) plans.clear();
             plans.put(key, new SoftReference<>(plan));
         } catch (RegistryError e) {
