@@ -17,6 +17,8 @@ import moldau.wire.batch.Header;
 /// can set: `%k %v %p %d %h`.
 final class Cutting {
     private final List<Format.Piece> pieces;
+    /// The text of each piece, with a character for each of its bytes, as lines are searched.
+    private final List<String> literals;
 
     /// @param partition -1 if the format has none
     /// @param key null if the format has none; so is the value
@@ -34,6 +36,7 @@ final class Cutting {
     /// @param grammar the command's grammar, for reporting an invalid format
     Cutting(Format format, Grammar grammar) {
         pieces = format.pieces();
+        literals = pieces.stream().map(each -> latin(each.text())).toList();
         var seen = new HashSet<Character>();
         char before = 0;
         for (Format.Piece each : pieces) {
@@ -72,10 +75,10 @@ final class Cutting {
         for (int i = 0; i < pieces.size(); i++) {
             Format.Piece piece = pieces.get(i);
             if (piece.field() == 0) {
-                from = afterText(text, from, piece.text());
+                from = afterText(text, from, i);
                 continue;
             }
-            int end = i + 1 < pieces.size() ? startOf(text, from, pieces.get(i + 1).text()) : text.length() - 1;
+            int end = i + 1 < pieces.size() ? startOf(text, from, i + 1) : text.length() - 1;
             String found = text.substring(from, end);
             try {
                 switch (piece.field()) {
@@ -95,16 +98,16 @@ final class Cutting {
         return new Parts(partition, timestampMs, key, value, headers);
     }
 
-    private static int afterText(String line, int from, String text) {
-        String plain = latin(text);
+    private int afterText(String line, int from, int piece) {
+        String plain = literals.get(piece);
         if (line.startsWith(plain, from)) return from + plain.length();
-        throw new Misfit("expected '" + text.strip() + "' at column " + (from + 1));
+        throw new Misfit("expected '" + pieces.get(piece).text().strip() + "' at column " + (from + 1));
     }
 
-    private static int startOf(String line, int from, String text) {
-        int at = line.indexOf(latin(text), from);
-        if (at < 0) throw new Misfit("there is no '" + text.strip() + "' after column " + (from + 1));
-        return at;
+    private int startOf(String line, int from, int piece) {
+        int at = line.indexOf(literals.get(piece), from);
+        if (at >= 0) return at;
+        throw new Misfit("there is no '" + pieces.get(piece).text().strip() + "' after column " + (from + 1));
     }
 
     private static String latin(String text) {

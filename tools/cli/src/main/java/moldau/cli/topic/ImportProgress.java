@@ -47,6 +47,7 @@ final class ImportProgress {
     private final String topic;
     private final TopicRules rules;
     private final Predicate<Received> mayBeCopy;
+    private final RecordHash hashing = new RecordHash();
     /// The hashes of the input's first two records, which name the journal. They cover only the unserialized key and
     /// value, so that other options or a new schema version still find the same journal.
     private final long[] identity = new long[2];
@@ -78,7 +79,7 @@ final class ImportProgress {
     /// Hashes one record. Call this for every record of the input before any is sent.
     void see(RecordImport.Row row) {
         long hash = hash(row.encoded());
-        if (hashCount < identity.length) identity[hashCount] = RecordHash.ofKeyAndValue(row.read().get());
+        if (hashCount < identity.length) identity[hashCount] = hashing.ofKeyAndValue(row.read().get());
         if (hashCount < HASHES_MAX) {
             if (hashCount == hashes.length) hashes = Arrays.copyOf(hashes, 2 * hashCount);
             hashes[hashCount++] = hash;
@@ -184,8 +185,8 @@ final class ImportProgress {
     ///
     /// @param planned by their hashes, the records that the earlier import may have sent and that are not seen yet
     private void recognize(Received record, Map<Long, Integer> planned) {
-        List<Long> possible = mayBeCopy.test(record) ? RecordHash.withPartition(record)
-                : RecordHash.possibleFor(record);
+        List<Long> possible = mayBeCopy.test(record) ? hashing.withPartition(record)
+                : hashing.possibleFor(record);
         Long sent = possible.stream().filter(planned::containsKey).findFirst().orElse(null);
         Long hash = sent != null ? sent : possible.stream().filter(doubtful::containsKey).findFirst().orElse(null);
         if (hash == null) return;
@@ -198,7 +199,7 @@ final class ImportProgress {
     }
 
     private long hash(Event event) {
-        return RecordHash.of(event, rules.isKnownToKeepTimestamps());
+        return hashing.of(event, rules.isKnownToKeepTimestamps());
     }
 
     /// Whether an earlier import has written this record. Call this once for each record, in input order.

@@ -1,9 +1,7 @@
 package moldau.cli.topic;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
@@ -15,7 +13,6 @@ import moldau.cli.terminal.Waiting;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
-import moldau.client.Sent;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.records.key.AmbiguousKey;
 import moldau.records.key.Compaction;
@@ -30,9 +27,24 @@ final class PlacingProducer {
     private static final String NO_SEARCH = "--no-key-search";
     /// An input may go on for long, so the search for the keys of its tombstones is repeated for new records.
     private static final long SEARCH_EVERY_NANOS = 1_000_000_000;
+    /// Asking for the topic's partitions and partitioner takes longer than sending a record, so an answer is reused.
+    private static final int VIEW_USES_MAX = 256;
 
     /// What becomes of a partition number that a line with a key has.
     enum Carried { KEPT, CHECKED, DROPPED }
+
+    /// What was known of the topic a moment ago.
+    private static final class View {
+        private final int partitionCount;
+        private final KeyPartitioning choice;
+        private int uses;
+        private boolean isAnnounced;
+
+        View(int partitionCount, KeyPartitioning choice) {
+            this.partitionCount = partitionCount;
+            this.choice = choice;
+        }
+    }
 
     private final Terminal terminal;
     private final Producer producer;
@@ -45,6 +57,9 @@ final class PlacingProducer {
     private final boolean isLeftToProducer;
     private final boolean searches;
     private final Set<String> said = new HashSet<>();
+    private final Deliveries deliveries = new Deliveries();
+    /// Null until a key needs it.
+    private View view;
     /// Null unless the user or the imported rows have named one.
     private KeyPartitioner named;
     /// The partitioner of the last search; null before the first.
@@ -101,19 +116,29 @@ final class PlacingProducer {
 
     /// Where keys go now.
     KeyPartitioning choice() {
-        return placement.choose(isLeftToProducer ? KeyPartitioner.JAVA : named, partitionCount());
+        return view().choice;
+    }
+
+    private View view() {
+        if (view == null || ++view.uses > VIEW_USES_MAX) {
+            int count = partitionCount();
+            view = new View(count, placement.choose(isLeftToProducer ? KeyPartitioner.JAVA : named, count));
+        }
+        return view;
     }
 
     /// Places keys as if the user had named this partitioner.
     void adopt(KeyPartitioner partitioner) {
         named = partitioner;
+        view = null;
     }
 
     /// @throws Failure if only the user can say where the record's key belongs
     Event placed(Event event) {
         try {
-            int count = partitionCount();
-            return choice().placed(event, count, searches && KeyPlacement.needsSearch(event, count));
+            View current = view();
+            int count = current.partitionCount;
+            return current.choice.placed(event, count, searches && KeyPlacement.needsSearch(event, count));
         } catch (AmbiguousKey e) {
             throw ambiguous(e.getMessage()).hint("name its producers' hash", PARTITIONER + " java|librdkafka|sarama");
         }
@@ -129,27 +154,34 @@ final class PlacingProducer {
                 && choice().partitioner().partition(record.key(), partitionCount()) != record.partition();
     }
 
-    /// The result is complete when the record and its copies are written.
-    CompletableFuture<Sent> send(Event event) {
-        if (!KeyPlacement.isPlacedByKey(event)) return producer.send(event);
-        Event placed = placed(event);
-        if (choice().notice() instanceof String notice && said.add(notice)) {
-            say(notice + "; " + PARTITIONER + " names another");
+    /// Sends a line's record, and the copies that a tombstone needs.
+    ///
+    /// @param file null for standard input
+    void send(Event event, String file, long line) {
+        Event placed = event;
+        if (KeyPlacement.isPlacedByKey(event)) {
+            placed = placed(event);
+            if (!view().isAnnounced) announce(view());
+            sendCopies(event, file, line);
         }
-        CompletableFuture<Sent> copied = sendCopies(event);
-        CompletableFuture<Sent> sent = producer.send(placed);
-        return copied == null ? sent : both(sent, copied);
+        producer.send(placed, deliveries.ofLine(file, line));
     }
 
-    /// Sends a tombstone to the other partitions that have its key.
-    ///
-    /// @return null if there are none, or the record is no tombstone
-    CompletableFuture<Sent> sendCopies(Event event) {
-        if (!searches || !KeyPlacement.needsSearch(event, partitionCount())) return null;
+    private void announce(View current) {
+        current.isAnnounced = true;
+        if (current.choice.notice() instanceof String notice && said.add(notice)) {
+            say(notice + "; " + PARTITIONER + " names another");
+        }
+    }
+
+    /// Sends a tombstone to the other partitions that have its key. It does nothing for another record.
+    void sendCopies(Event event, String file, long line) {
+        if (!searches || event.value() != null || !KeyPlacement.needsSearch(event, partitionCount())) return;
         if (searchedBy != choice().partitioner() || System.nanoTime() - searchedNanos > SEARCH_EVERY_NANOS) search();
-        List<Event> all = placement.copiesOf(event);
-        copies += all.size();
-        return all.stream().map(producer::send).reduce(PlacingProducer::both).orElse(null);
+        for (Event each : placement.copiesOf(event)) {
+            copies++;
+            producer.send(each, deliveries.uncounted(file, line));
+        }
     }
 
     private void search() {
@@ -161,18 +193,15 @@ final class PlacingProducer {
         searchedNanos = System.nanoTime();
     }
 
-    /// Unlike `thenCombine`, this passes a failure on without wrapping it.
-    private static CompletableFuture<Sent> both(CompletableFuture<Sent> first, CompletableFuture<Sent> second) {
-        var both = new CompletableFuture<Sent>();
-        first.whenComplete((sent, why) -> second.whenComplete((_, other) -> {
-            if (why == null && other == null) both.complete(sent);
-            else both.completeExceptionally(why == null ? other : why);
-        }));
-        return both;
+    /// What has become of the records that were sent.
+    Deliveries deliveries() {
+        return deliveries;
     }
 
     void flush() {
         producer.flush();
+        // The input may pause now, and the topic may change meanwhile.
+        view = null;
     }
 
     /// Call this when all records are written.

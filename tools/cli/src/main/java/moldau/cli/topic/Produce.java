@@ -127,12 +127,13 @@ public final class Produce {
         private final LineEvents events;
         private final Parting parting;
         private final Supplier<TopicRules> lookup;
-        private final Deliveries deliveries = new Deliveries();
+        private final Deliveries deliveries;
         /// Null until a record has a timestamp of its own.
         private TopicRules rules;
 
         Pump(PlacingProducer producer, LineEvents events, Supplier<TopicRules> lookup) {
             this.producer = producer;
+            this.deliveries = producer.deliveries();
             this.events = events;
             this.parting = events.parting();
             this.lookup = lookup;
@@ -163,7 +164,7 @@ public final class Produce {
                     RecordImport.Row row = events.of(line, number);
                     if (row != null) {
                         checkTime(row.encoded().timestampMs(), number);
-                        deliveries.watch(producer.send(row.encoded()), file, number);
+                        producer.send(row.encoded(), file, number);
                     }
                     if (lines.mayWait()) producer.flush();
                     deliveries.check();

@@ -10,26 +10,30 @@ import moldau.client.Received;
 import moldau.wire.batch.Header;
 
 /// A 64-bit hash by which a resumed import recognizes its records in the topic. It combines CRC32 and CRC32C, which
-/// have different polynomials and are hardware-accelerated.
+/// have different polynomials and are hardware-accelerated. Journals store these hashes, so they must not change.
+///
+/// An instance is for one thread.
 final class RecordHash {
+    private static final int GATHERED_BYTES_MAX = 4 << 10;
+
     private final CRC32 high = new CRC32();
     private final CRC32C low = new CRC32C();
+    /// Small parts are gathered, because each call of a checksum has a fixed cost.
+    private final ByteBuffer gathered = ByteBuffer.allocate(GATHERED_BYTES_MAX);
 
-    private RecordHash() {}
-
-    static long ofKeyAndValue(Event event) {
+    long ofKeyAndValue(Event event) {
         return ofContent(event.key(), event.value(), List.of());
     }
 
     /// @param withTime false if the topic may replace the record's timestamp
-    static long of(Event event, boolean withTime) {
+    long of(Event event, boolean withTime) {
         return placed(ofContent(event.key(), event.value(), event.headers()),
                 withTime ? event.timestampMs() : Event.NOW, event.partition());
     }
 
     /// A record in a topic does not show whether its input has named its time and its partition, or has left them to
     /// the producer. These are the hashes of all four cases, with the most exact one first.
-    static List<Long> possibleFor(Received record) {
+    List<Long> possibleFor(Received record) {
         long content = ofContent(record.key(), record.value(), record.headers());
         return List.of(placed(content, record.timestampMs(), record.partition()),
                 placed(content, record.timestampMs(), Event.ANY), placed(content, Event.NOW, record.partition()),
@@ -37,7 +41,7 @@ final class RecordHash {
     }
 
     /// As [#possibleFor], for a record whose input must have named its partition.
-    static List<Long> withPartition(Received record) {
+    List<Long> withPartition(Received record) {
         long content = ofContent(record.key(), record.value(), record.headers());
         return List.of(placed(content, record.timestampMs(), record.partition()),
                 placed(content, Event.NOW, record.partition()));
@@ -52,24 +56,38 @@ final class RecordHash {
         return with(with(content, timestampMs), partition);
     }
 
-    private static long ofContent(byte[] key, byte[] value, List<Header> headers) {
-        var hash = new RecordHash();
-        hash.add(key == null ? null : ByteBuffer.wrap(key));
-        hash.add(value == null ? null : ByteBuffer.wrap(value));
+    private long ofContent(byte[] key, byte[] value, List<Header> headers) {
+        high.reset();
+        low.reset();
+        add(key);
+        add(value);
         for (Header each : headers) {
-            hash.add(ByteBuffer.wrap(each.key().getBytes(StandardCharsets.UTF_8)));
-            hash.add(each.value());
+            add(each.key().getBytes(StandardCharsets.UTF_8));
+            add(each.valueBytes());
         }
-        return hash.high.getValue() << Integer.SIZE | hash.low.getValue();
+        digestGathered();
+        return high.getValue() << Integer.SIZE | low.getValue();
     }
 
-    private void add(ByteBuffer part) {
-        update(ByteBuffer.allocate(Integer.BYTES).putInt(0, part == null ? -1 : part.remaining()));
-        if (part != null) update(part);
+    private void add(byte[] part) {
+        if (gathered.remaining() < Integer.BYTES) digestGathered();
+        gathered.putInt(part == null ? -1 : part.length);
+        if (part == null) return;
+        if (part.length <= gathered.remaining()) {
+            gathered.put(part);
+        } else {
+            digestGathered();
+            digest(part, part.length);
+        }
     }
 
-    private void update(ByteBuffer bytes) {
-        high.update(bytes.duplicate());
-        low.update(bytes.duplicate());
+    private void digestGathered() {
+        digest(gathered.array(), gathered.position());
+        gathered.clear();
+    }
+
+    private void digest(byte[] bytes, int size) {
+        high.update(bytes, 0, size);
+        low.update(bytes, 0, size);
     }
 }

@@ -2,13 +2,11 @@ package moldau.cli.topic;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import moldau.base.failure.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
-import moldau.client.Sent;
 
 /// Writes the records of inputs that can be read twice. All are converted and checked before any is sent, so that an
 /// input with an error writes nothing and can be sent again when it is fixed. If the import stops later all the same,
@@ -70,9 +68,9 @@ final class RecordImport {
     /// @return the number of records
     long send(PlacingProducer producer) {
         progress.begin();
-        var deliveries = new Deliveries();
+        Deliveries deliveries = producer.deliveries();
         try {
-            for (Checked each : inputs) send(each.input, producer, deliveries);
+            for (Checked each : inputs) send(each.input, producer);
             producer.flush();
             deliveries.check();
         } catch (RuntimeException e) {
@@ -96,17 +94,17 @@ final class RecordImport {
         return deliveries.count();
     }
 
-    private void send(Input input, PlacingProducer producer, Deliveries deliveries) {
+    private void send(Input input, PlacingProducer producer) {
         input.forEach((row, line) -> {
             if (!progress.isWritten(row.encoded)) {
-                deliveries.watch(producer.send(row.encoded), input.name(), line);
-            } else if (producer.sendCopies(row.encoded) instanceof CompletableFuture<Sent> copies) {
-                // The earlier import has written this tombstone, but not to all partitions of its key.
-                deliveries.watch(copies);
+                producer.send(row.encoded, input.name(), line);
+            } else {
+                // The earlier import may have written a tombstone, but not to all partitions of its key.
+                producer.sendCopies(row.encoded, input.name(), line);
             }
             boolean isDue = progress.isCheckpointDue();
             if (isDue) producer.flush();
-            deliveries.check();
+            producer.deliveries().check();
             if (isDue) progress.noteCheckpoint();
         });
     }

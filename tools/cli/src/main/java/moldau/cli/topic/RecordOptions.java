@@ -51,9 +51,15 @@ final class RecordOptions {
 
     /// A record of an imported file, with the partition, key and headers that the command line gives to all records.
     Event completed(InputRecord row, byte[] value) {
-        var all = new ArrayList<>(row.headers());
-        all.addAll(headers);
-        return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, value, all);
+        return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, value,
+                joined(row.headers(), headers));
+    }
+
+    private static List<Header> joined(List<Header> first, List<Header> second) {
+        if (first.isEmpty() || second.isEmpty()) return first.isEmpty() ? second : first;
+        var all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
     }
 
     boolean hasFormat() {
@@ -75,9 +81,7 @@ final class RecordOptions {
         }
         byte[] value = parts.value();
         if (emptyIsNull && value != null && value.length == 0) value = null;
-        var all = new ArrayList<>(headers);
-        all.addAll(parts.headers());
         return new Event(topic, partition == Event.ANY ? parts.partition() : partition, parts.timestampMs(),
-                parts.key() == null ? key : parts.key(), value, all);
+                parts.key() == null ? key : parts.key(), value, joined(headers, parts.headers()));
     }
 }

@@ -28,10 +28,49 @@ final class TopicRules {
 
     private final String topic;
     private final Map<String, String> settings;
+    private final Limit requestBytes;
+    private final Limit messageBytes;
+    private final Limit afterMs;
+    private final Limit beforeMs;
+    private final Limit retentionMs;
+    private final boolean isCompacted;
+    private final boolean keepsTimestamps;
+    private final boolean isKnownToKeepTimestamps;
+    /// Whether retention deletes a record by its own timestamp.
+    private final boolean expiresByTimestamp;
+    /// Retention counts no timestamp as earlier than this.
+    private final long retentionFromMs;
+
+    /// @param max negative if the setting is unknown or unlimited
+    private record Limit(String setting, long max) {
+        boolean isExceededBy(long amount) {
+            return max >= 0 && amount > max;
+        }
+
+        String stated() {
+            return setting + " is " + max;
+        }
+    }
 
     private TopicRules(String topic, Map<String, String> settings) {
         this.topic = topic;
         this.settings = settings;
+        requestBytes = limit(REQUEST_SIZE);
+        messageBytes = limit(MESSAGE_SIZE);
+        afterMs = limit(AFTER_MAX);
+        beforeMs = limit(BEFORE_MAX);
+        retentionMs = limit(RETENTION);
+        isCompacted = hasPolicy("compact");
+        keepsTimestamps = !"LogAppendTime".equals(settings.get(TIMESTAMP_TYPE));
+        isKnownToKeepTimestamps = keepsTimestamps && settings.containsKey(TIMESTAMP_TYPE);
+        boolean countsFromArrival = Boolean.parseBoolean(settings.get(DefaultRetention.KEY)) && !isCompacted;
+        expiresByTimestamp = hasPolicy("delete") && !countsFromArrival;
+        retentionFromMs =
+                settings.get(TopicState.RETENTION_FROM) instanceof String ms ? Long.parseLong(ms) : Long.MIN_VALUE;
+    }
+
+    private Limit limit(String setting) {
+        return new Limit(setting, settings.get(setting) instanceof String text ? Long.parseLong(text) : -1);
     }
 
     /// @param chosen the producer's settings that options stand for
@@ -58,11 +97,9 @@ final class TopicRules {
     /// @throws moldau.base.failure.Failure if the brokers would refuse the record, or retention would delete it at once
     void check(Event event, long line) {
         long bytes = OVERHEAD_BYTES + length(event.key()) + length(event.value());
-        for (String each : List.of(REQUEST_SIZE, MESSAGE_SIZE)) {
-            if (!exceeds(bytes, each)) continue;
-            throw InputProblems.at(line, "the record has " + bytes + " bytes, and " + stated(each));
-        }
-        if (event.key() == null && hasPolicy("compact")) {
+        checkSize(bytes, requestBytes, line);
+        checkSize(bytes, messageBytes, line);
+        if (event.key() == null && isCompacted) {
             throw InputProblems.at(line, "the record has no key, which a compacted topic requires")
                     .hint("each row needs a cell in", "--key-column NAME")
                     .hint("or, in JSON", "--key-field NAME");
@@ -70,49 +107,37 @@ final class TopicRules {
         if (event.timestampMs() != Event.NOW) checkTime(event.timestampMs(), line);
     }
 
+    private static void checkSize(long bytes, Limit limit, long line) {
+        if (!limit.isExceededBy(bytes)) return;
+        throw InputProblems.at(line, "the record has " + bytes + " bytes, and " + limit.stated());
+    }
+
     /// As [#check], for a record's own timestamp alone.
     void checkTime(long timestampMs, long line) {
-        if (!keepsTimestamps()) return;
+        if (!keepsTimestamps) return;
         long nowMs = System.currentTimeMillis();
         long ageMs = nowMs - timestampMs;
-        if (exceeds(-ageMs, AFTER_MAX) || exceeds(ageMs, BEFORE_MAX)) {
+        if (afterMs.isExceededBy(-ageMs) || beforeMs.isExceededBy(ageMs)) {
             throw InputProblems.at(line, Instant.ofEpochMilli(timestampMs) + " is too far in the "
-                    + (ageMs < 0 ? "future: " + stated(AFTER_MAX) : "past: " + stated(BEFORE_MAX)));
+                    + (ageMs < 0 ? "future: " + afterMs.stated() : "past: " + beforeMs.stated()));
         }
-        boolean countsFromArrival = Boolean.parseBoolean(settings.get(DefaultRetention.KEY)) && !hasPolicy("compact");
-        long fromMs = settings.get(TopicState.RETENTION_FROM) instanceof String ms ? Long.parseLong(ms) : timestampMs;
-        if (hasPolicy("delete") && !countsFromArrival && exceeds(nowMs - Math.max(timestampMs, fromMs), RETENTION)) {
+        if (expiresByTimestamp && retentionMs.isExceededBy(nowMs - Math.max(timestampMs, retentionFromMs))) {
             throw InputProblems.at(line, "retention would delete this record of " + Instant.ofEpochMilli(timestampMs)
-                            + " at once: " + stated(RETENTION))
+                            + " at once: " + retentionMs.stated())
                     .hint("to keep old records", "moldau topic alter " + topic + " -c retention.ms=-1");
         }
     }
 
-    private boolean keepsTimestamps() {
-        return !"LogAppendTime".equals(settings.get(TIMESTAMP_TYPE));
-    }
-
     boolean isKnownToKeepTimestamps() {
-        return settings.containsKey(TIMESTAMP_TYPE) && keepsTimestamps();
-    }
-
-    /// Whether an amount exceeds a setting's limit. An unknown or negative limit means unlimited.
-    private boolean exceeds(long amount, String setting) {
-        String text = settings.get(setting);
-        long limit = text == null ? -1 : Long.parseLong(text);
-        return limit >= 0 && amount > limit;
+        return isKnownToKeepTimestamps;
     }
 
     boolean mayBeCompacted() {
-        return !settings.containsKey(POLICY) || hasPolicy("compact");
+        return !settings.containsKey(POLICY) || isCompacted;
     }
 
     private boolean hasPolicy(String policy) {
         return String.valueOf(settings.get(POLICY)).contains(policy);
-    }
-
-    private String stated(String setting) {
-        return setting + " is " + settings.get(setting);
     }
 
     private static long length(byte[] bytes) {

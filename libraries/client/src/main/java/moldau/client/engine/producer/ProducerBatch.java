@@ -199,9 +199,11 @@ final class ProducerBatch {
     /// @param appendTimeMs -1 if records keep their times
     void succeed(long baseOffset, long appendTimeMs, ClientFailure client) {
         for (; told < records.size(); told++) {
+            int first = told;
+            while (tags != null && isSharedWithNext(told)) told++;
             int i = told;
-            if (tags != null && isSharedWithNext(i)) continue;
             try {
+                if (tags != null && records.get(i) instanceof SharedReceipt shared) shared.countWritten(i + 1 - first);
                 records.get(i).written(lane.at(), baseOffset < 0 ? -1 : baseOffset + i,
                         appendTimeMs >= 0 ? appendTimeMs : timestamps[i]);
             } catch (Throwable thrown) {

@@ -10,6 +10,9 @@ public interface SharedReceipt extends Receipt {
     /// Returns a number that identifies the record being sent. It is called on the sending thread.
     long tag();
 
+    /// Is called before `written`, with the number of records that this call stands for.
+    default void countWritten(int records) {}
+
     /// The receipt of one of its records.
     ///
     /// @param event has its partition and time, if it has been in a batch
