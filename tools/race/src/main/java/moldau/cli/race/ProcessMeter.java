@@ -14,6 +14,8 @@ record ProcessMeter(long pid) {
     /// The indexes of `utime` and `stime` among the fields after the process name in `/proc/PID/stat`.
     private static final int USER_FIELD = 11;
     private static final int KERNEL_FIELD = 12;
+    /// How much further on `cutime` and `cstime` are, which count the children that a process has waited for.
+    private static final int CHILDREN_DISTANCE = 2;
     /// Processes count as idle if together they use at most a tenth of a core over this interval.
     private static final int REST_MS = 200;
     private static final int RESTS_AWAITED_MAX = 15;
@@ -96,11 +98,20 @@ record ProcessMeter(long pid) {
         }
     }
 
+    /// What the processes that this one has started, and theirs, had used when they ended.
+    static long endedChildrenNanos() throws IOException {
+        return times(Files.readString(Path.of("/proc/self/stat")), CHILDREN_DISTANCE).nanos();
+    }
+
     static Cpu times(String stat) {
+        return times(stat, 0);
+    }
+
+    private static Cpu times(String stat, int distance) {
         // Split after the last parenthesis, because the process name can contain spaces and parentheses.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        long kernel = Long.parseLong(fields[KERNEL_FIELD]) * TICK_NANOS;
-        return new Cpu(Long.parseLong(fields[USER_FIELD]) * TICK_NANOS + kernel, kernel);
+        long kernel = Long.parseLong(fields[KERNEL_FIELD + distance]) * TICK_NANOS;
+        return new Cpu(Long.parseLong(fields[USER_FIELD + distance]) * TICK_NANOS + kernel, kernel);
     }
 
     /// Bytes of the page cache that it has made dirty; 0 where the kernel does not count them.

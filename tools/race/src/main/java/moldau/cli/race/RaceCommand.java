@@ -36,13 +36,14 @@ public final class RaceCommand {
         checkPeerSettings(given);
         FailoverRace.Options failover = failoverOptions(given, "6");
         ClusterOptions cluster = ClusterOptions.of(given);
+        CommandOptions commands = CommandOptions.of(given);
         if (CompanyRace.isNamed(given)) CompanyRace.seconds(given);
-        if (given.has("--brokers") && (given.has("--kafka") || hasOtherLoads(given))) {
+        if (given.has("--brokers") && (given.has("--kafka") || hasOtherLoads(given) || commands.isWanted())) {
             throw given.grammar().misused("--brokers runs only the cluster benchmarks, and needs no --kafka");
         }
         checkMachine(given);
         try {
-            return race(terminal, given, failover, cluster);
+            return race(terminal, given, failover, cluster, commands);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, CODE, "the benchmark failed: " + e);
         } catch (InterruptedException e) {
@@ -55,8 +56,8 @@ public final class RaceCommand {
         Grammar grammar = new Grammar("moldau race [--quick] [--only LINE]")
                 .flag("--quick", "run fewer and shorter rounds")
                 .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
-                        + " client or streams-join; can be repeated. The cluster, company, failover, wide and"
-                        + " librdkafka benchmarks run only when named")
+                        + " client or streams-join; can be repeated. The cluster, commands, company, failover,"
+                        + " wide and librdkafka benchmarks run only when named")
                 .value("--rounds", "count", "the number of measured rounds (default: 5, or 3 with --quick)")
                 .value("--peer-setting", "key=value", "a setting for Apache Kafka where it runs as a single node; can"
                         + " be repeated")
@@ -64,7 +65,7 @@ public final class RaceCommand {
                 .value("--namespace", "name=address", "failover: run a node in this network namespace, at this"
                         + " address; give three")
                 .flag("--without-peer", "company, failover, wide: measure only Moldau's nodes");
-        return ClusterOptions.declare(grammar)
+        return CommandOptions.declare(ClusterOptions.declare(grammar))
                 .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
                         + PeerJars.KAFKA_VERSION)
                 .value("--out", "directory",
@@ -81,7 +82,7 @@ public final class RaceCommand {
                 && (given.has("--only") || each.rival() != Benchmark.Rival.LIBRDKAFKA)).toList();
     }
 
-    /// Whether any benchmark but those of the cluster is wanted.
+    /// Whether any benchmark but those of the cluster and of the commands is wanted.
     private static boolean hasOtherLoads(Arguments given) {
         return !given.has("--only") ? !given.has("--brokers") : otherIds().anyMatch(id -> isWanted(given, id));
     }
@@ -143,7 +144,8 @@ public final class RaceCommand {
     }
 
     private static void checkLines(Arguments given) {
-        List<String> ids = Stream.concat(otherIds(), Stream.of(ClusterLoad.values()).map(each -> each.id)).toList();
+        List<String> ids = Stream.of(otherIds(), Stream.of(ClusterLoad.values()).map(each -> each.id),
+                CommandOptions.ids()).flatMap(each -> each).toList();
         for (String each : given.all("--only")) {
             if (ids.stream().noneMatch(id -> id.startsWith(each))) {
                 throw given.grammar().misused("no benchmark's name begins with '" + each + "': "
@@ -163,13 +165,13 @@ public final class RaceCommand {
         }
     }
 
-    private static int race(Terminal terminal, Arguments given, FailoverRace.Options failover, ClusterOptions cluster)
-            throws IOException, InterruptedException {
+    private static int race(Terminal terminal, Arguments given, FailoverRace.Options failover, ClusterOptions cluster,
+            CommandOptions commands) throws IOException, InterruptedException {
         Race.Size size = size(given);
         PeerJars installed = given.has("--kafka") ? PeerJars.in(Path.of(given.get("--kafka", ""))) : null;
         Path out = Files.createDirectories(Path.of(given.get("--out", "moldau-race")));
         checkDisk(out, Math.max(hasOtherLoads(given) ? (long) (DISK_BYTES_MIN * size.scale()) : 0,
-                cluster.diskBytes()));
+                Math.max(cluster.diskBytes(), commands.diskBytes())));
         var results = new RaceResults(line -> say(terminal, line), why -> say(terminal, "Not raced: " + why));
         var method = new ArrayList<String>();
         if (given.has("--brokers")) {
@@ -180,10 +182,13 @@ public final class RaceCommand {
             say(terminal, "Preparing. Keep the machine otherwise idle. Each ratio is Moldau's figure divided by the"
                     + " other system's.");
             try (var folder = new RaceFolder(out)) {
-                PeerJars peers = installed != null ? installed : PeerJars.fetched(cache(terminal), folder);
-                method.addAll(isOnlyOwnNodes(given) && given.has("--without-peer")
+                boolean needsApache = cluster.startsClusters() || hasOtherLoads(given);
+                PeerJars peers = installed != null || !needsApache ? installed
+                        : PeerJars.fetched(cache(terminal), folder);
+                method.addAll(!needsApache || isOnlyOwnNodes(given) && given.has("--without-peer")
                         ? RaceMethod.withoutPeer(given) : RaceMethod.besideApache(given, peers));
-                // The clusters come first, because the other benchmarks leave their nodes running.
+                // The commands and the clusters come first, because the other benchmarks leave their nodes running.
+                if (commands.isWanted()) method.addAll(new CommandRace(folder, commands, size.rounds(), results).run());
                 if (cluster.startsClusters()) ClusterRace.besideApache(folder, peers, size, cluster, results).run();
                 if (hasOtherLoads(given)) {
                     method.addAll(isOnlyOwnNodes(given) ? RaceMethod.ofFaults(size) : RaceMethod.ofHeats(size));

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import moldau.cli.options.Arguments;
 import moldau.server.Version;
 
@@ -54,6 +55,18 @@ final class RaceMethod {
         return List.of("The table gives the median, minimum and maximum of " + size.rounds() + " rounds.");
     }
 
+    static List<String> ofCommands(int rounds, Map<CommandPeer, String> versions) {
+        List<String> peers = versions.entrySet().stream().map(each -> each.getKey().text + " " + each.getValue())
+                .toList();
+        return List.of("Commands run " + rounds + " rounds, each with new records in a topic of three partitions. The"
+                        + " table gives the median, minimum and maximum, and a ratio is Moldau's figure divided by the"
+                        + " other programs'.",
+                "CPU is that of all processes of a command, with their start, the kernel and JIT compilation. The node"
+                        + " counts only for the REST proxy, on both sides and without JIT compilation.",
+                "DuckDB reads a file where Moldau reads a topic, and fastavro encodes Avro without sending it.",
+                "The other programs: " + (peers.isEmpty() ? "none" : String.join(", ", peers)) + ".");
+    }
+
     static String ofLibrdkafka(String version) {
         return "librdkafka " + version + " is called from Java, with `enable.idempotence` and `check.crcs` turned on."
                 + " It passes bytes where Moldau's client makes strings, and reports no outcome for each record.";
@@ -88,7 +101,7 @@ final class RaceMethod {
         if (given.has("--quick")) command.add("--quick");
         if (given.has("--without-peer")) command.add("--without-peer");
         for (String option : List.of("--only", "--rounds", "--peer-setting", "--partitions", "--namespace", "--brokers",
-                "--seconds", "--backlog")) {
+                "--seconds", "--backlog", "--records", "--shape")) {
             given.all(option).forEach(each -> command.add(option + " " + each));
         }
         return "Written by `" + String.join(" ", command) + "`: ";

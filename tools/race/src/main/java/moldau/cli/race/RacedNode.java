@@ -71,6 +71,13 @@ final class RacedNode {
         return moldau(folder, keys, "moldau-http", "moldau.rest.listeners=" + url);
     }
 
+    /// A node with a REST proxy and a registry at these URLs. It keeps no deleted topics, which would fill the disk.
+    static RacedNode moldauWithServices(RaceFolder folder, RaceKeys keys, String proxy, String registry)
+            throws IOException {
+        return moldau(folder, keys, "moldau-commands", "moldau.rest.listeners=" + proxy,
+                "moldau.http.listeners=" + registry, "moldau.topic.undelete.hours=0");
+    }
+
     private static RacedNode moldau(RaceFolder folder, RaceKeys keys, String name, String... more) throws IOException {
         return new RacedNode(folder, name, NodeSoftware.moldau(), keys, more);
     }
