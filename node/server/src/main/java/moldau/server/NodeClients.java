@@ -2,7 +2,6 @@ package moldau.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import moldau.base.Endpoint;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.base.tls.TlsIdentity;
@@ -250,7 +251,7 @@ final class NodeClients {
 
     private static byte[] bytes(String file) {
         try {
-            return Files.readAllBytes(Path.of(file));
+            return WholeFile.read(Path.of(file), InputLimit.KEY_FILE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.records.json.JsonFields;
 import moldau.records.json.PlainJson;
 import moldau.records.subject.SchemaDefinition;
@@ -28,7 +29,7 @@ record DeclaredSchema(YamlValue at, SchemaDefinition definition, boolean isUnche
         YamlValue source = at.withKeys(List.of(FILE, SCHEMA, TYPE, REFERENCES, METADATA, RULES, UNCHECKED))
                 .exactlyOne(List.of(FILE, SCHEMA));
         if (source.isMap()) throw source.problem(source.name() + " takes a text: put it in single quotes, or after |");
-        String text = source.name().equals(FILE) ? inputs.read(source) : source.text();
+        String text = source.name().equals(FILE) ? inputs.read(source, InputLimit.SCHEMA) : source.text();
         if (text.isBlank()) throw source.problem("the schema is empty");
         SchemaType type = at.find(TYPE).map(it -> it.oneOf(List.of(SchemaType.values())))
                 .orElseGet(() -> detectedType(source, text));

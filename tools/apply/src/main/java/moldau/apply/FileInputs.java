@@ -4,44 +4,40 @@ import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /// The files and variables that a file can refer to.
 ///
 /// @param file relative paths begin in its directory
 public record FileInputs(Path file, Map<String, String> variables) {
-    /// Twice what the schema registry can hold.
-    private static final int BYTES_MAX = 128 << 20;
-
     /// Reads a YAML file, whose standard allows UTF-16 and UTF-32 behind a byte-order mark.
     static String yaml(InputStream in) throws IOException {
-        var text = new StringWriter();
-        try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes(in)))) {
-            reader.transferTo(text);
+        return withLineFeeds(Utf8Text.withoutMark(decoded(InputLimit.YAML_FILE.readAll(in))));
+    }
+
+    /// The library only finds the encoding and checks the bytes, because a growing copy would not fit the heap.
+    private static String decoded(byte[] yaml) throws IOException {
+        try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(yaml))) {
+            reader.transferTo(Writer.nullWriter());
+            return new String(yaml, reader.getEncoding());
         } catch (CharacterCodingException _) {
             throw new CharConversionException("it is not valid UTF-8; save it as UTF-8");
         }
-        return withLineFeeds(text.toString());
-    }
-
-    private static byte[] bytes(InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-        if (bytes.length > BYTES_MAX) throw new IOException("it is larger than " + (BYTES_MAX >> 20) + " MB");
-        return bytes;
     }
 
     /// Normalizes the line endings, so that a checkout on Windows gives the same schemas and passwords.
     private static String withLineFeeds(String text) {
-        return text.replaceAll("\r\n?", "\n");
+        return text.replace("\r\n", "\n").replace('\r', '\n');
     }
 
     public static String reason(Exception e) {
@@ -52,9 +48,9 @@ public record FileInputs(Path file, Map<String, String> variables) {
         };
     }
 
-    String read(YamlValue path) {
-        try (InputStream in = Files.newInputStream(file.resolveSibling(path.text()))) {
-            return withLineFeeds(Utf8Text.of(bytes(in)));
+    String read(YamlValue path, InputLimit limit) {
+        try {
+            return withLineFeeds(Utf8Text.of(WholeFile.read(file.resolveSibling(path.text()), limit)));
         } catch (IOException | InvalidPathException e) {
             throw path.problem(path.text() + " cannot be read: " + reason(e));
         }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import moldau.base.failure.InputLimit;
 import moldau.base.settings.Secret;
 import moldau.client.engine.admin.UserAccount;
 import moldau.wire.ScramMechanism;
@@ -36,7 +37,7 @@ final class UserSection implements FileSection {
         if (!at.isMap()) throw at.problem("a password cannot stand in this file: write {file: PATH} or {env: NAME}");
         YamlValue source = at.withKeys(SOURCES).exactlyOne(SOURCES);
         String password = source.name().equals("env") ? inputs.variable(source)
-                : inputs.read(source).lines().findFirst().orElse("");
+                : inputs.read(source, InputLimit.KEY_FILE).lines().findFirst().orElse("");
         if (password.isEmpty()) throw source.problem("the password in " + source.text() + " is empty");
         return new Secret(password);
     }

@@ -1,5 +1,6 @@
 package moldau.apply;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,8 @@ final class YamlValue {
 
     record Items(List<YamlValue> all) {}
 
-    record Entries(Map<String, YamlValue> all) {}
+    /// Each value has its key as its name. A large file has many small maps, and a list takes a third of their memory.
+    record Entries(List<YamlValue> all) {}
 
     /// @param name the key that the value stands under
     YamlValue(String name, int line, Object content) {
@@ -89,16 +91,22 @@ final class YamlValue {
         return isList() ? items() : List.of(this);
     }
 
-    /// Returns the entries of this map in file order. A key without a value counts as an empty map.
+    /// Returns a copy of the entries of this map in file order. A key without a value counts as an empty map.
     Map<String, YamlValue> entries() {
-        if (isBlank()) return Map.of();
+        var entries = new LinkedHashMap<String, YamlValue>();
+        for (YamlValue each : values()) entries.put(each.name, each);
+        return entries;
+    }
+
+    private List<YamlValue> values() {
+        if (isBlank()) return List.of();
         if (content instanceof Entries entries) return entries.all;
         throw problem(name + " takes entries of the form 'key: value', not a " + (isList() ? "list" : "single value"));
     }
 
     /// Refuses all other keys, because a misspelled one would be ignored.
     YamlValue withKeys(List<String> known) {
-        for (YamlValue each : entries().values()) {
+        for (YamlValue each : values()) {
             if (known.contains(each.name)) continue;
             String nearest = Spelling.to(each.name.toLowerCase(Locale.ROOT), known);
             throw each.problem("unknown key '" + each.name + "' in " + name + "; "
@@ -109,7 +117,8 @@ final class YamlValue {
     }
 
     Optional<YamlValue> find(String key) {
-        return Optional.ofNullable(entries().get(key));
+        for (YamlValue each : values()) if (each.name.equals(key)) return Optional.of(each);
+        return Optional.empty();
     }
 
     YamlValue get(String key) {
@@ -118,7 +127,7 @@ final class YamlValue {
 
     /// Returns the value of whichever of these keys is present, and fails unless exactly one is.
     YamlValue exactlyOne(List<String> keys) {
-        List<YamlValue> found = entries().values().stream().filter(each -> keys.contains(each.name)).toList();
+        List<YamlValue> found = values().stream().filter(each -> keys.contains(each.name)).toList();
         if (found.isEmpty()) throw problem("this entry needs the key " + String.join(" or ", keys));
         if (found.size() == 1) return found.getFirst();
         throw found.get(1).problem("an entry cannot have both " + found.get(0).name + " and " + found.get(1).name);

@@ -31,7 +31,7 @@ final class YamlWriter {
     static String write(Map<String, ?> document) {
         String text = write(document, true);
         // The reader takes invisible characters only as escapes. The library escapes all beyond ASCII, or hardly any.
-        return YamlReader.firstInvisible(text) < 0 ? text : write(document, false);
+        return InvisibleCharacters.first(text) < 0 ? text : write(document, false);
     }
 
     private static String write(Map<String, ?> document, boolean isUnicode) {

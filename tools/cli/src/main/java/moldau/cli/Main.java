@@ -17,6 +17,7 @@ public final class Main {
 
     public static void main(String[] args) {
         prepareProcess();
+        Thread.setDefaultUncaughtExceptionHandler(new Exhaustion.OfOtherThreads());
         Terminal terminal = Terminal.ofProcess();
         int exit = runProcess(terminal, List.of(args));
         terminal.out().flush();
@@ -44,8 +45,7 @@ public final class Main {
         try {
             SecretArguments.refuse(arguments);
         } catch (Failure failure) {
-            terminal.print(failure);
-            return failure.exit();
+            return end(terminal, failure);
         }
         return run(terminal, arguments);
     }
@@ -57,8 +57,15 @@ public final class Main {
         try {
             return Commands.run(terminal, words);
         } catch (Failure failure) {
-            terminal.print(failure);
-            return failure.exit();
+            return end(terminal, failure);
+        } catch (RuntimeException | Error e) {
+            if (Exhaustion.behind(e) instanceof Failure failure) return end(terminal, failure);
+            throw e;
         }
+    }
+
+    private static int end(Terminal terminal, Failure failure) {
+        terminal.print(failure);
+        return failure.exit();
     }
 }

@@ -28,9 +28,12 @@ public enum InputLimit {
     SCHEMA("a schema", Unit.BYTES, 4 << 20),
     /// Counts the objects and arrays of the schema's text.
     SCHEMA_DEPTH("the nesting of an Avro or JSON schema", Unit.LEVELS, 500),
+    /// Printing a file takes cubic time in its depth. `protoc` allows only 32 levels.
     PROTOBUF_DEPTH("the nesting of a Protobuf schema", Unit.LEVELS, 100),
 
     YAML_FILE("a YAML file", Unit.BYTES, new HeapShare(8)),
+    /// As much as a schema may have.
+    YAML_TEXT("a text in YAML", Unit.CHARACTERS, 4 << 20),
     YAML_DEPTH("the nesting of YAML", Unit.LEVELS, 500),
     /// An alias counts as all the values that it stands for.
     YAML_VALUES("the values of a YAML file", Unit.VALUES, new HeapShare(256)),
@@ -38,7 +41,7 @@ public enum InputLimit {
     SETTINGS_FILE("a settings file", Unit.BYTES, 4 << 20),
     KEY_FILE("a file of keys, certificates or a secret", Unit.BYTES, 16 << 20),
     /// Any other file that a command reads whole, such as a plan of reassignments.
-    COMMAND_FILE("a command's file", Unit.BYTES, new HeapShare(16)),
+    COMMAND_FILE("a command's file", Unit.BYTES, new HeapShare(8)),
 
     CONDITION("a condition", Unit.CHARACTERS, 128 << 10),
     QUERY("a query", Unit.BYTES, 1 << 20),
@@ -73,6 +76,12 @@ public enum InputLimit {
 
         private Exceeded(String message) {
             super(message);
+        }
+
+        /// Messages quote other `IOException`s with their class, which is all that some of them say.
+        @Override
+        public String toString() {
+            return getMessage();
         }
     }
 

@@ -53,14 +53,15 @@ public interface Bugs {
     /// Why the process halts, for its operator. Memory that ran out, here or in a job, is no bug as a rule.
     static String lastWords(Object where, Throwable what) {
         for (Throwable cause = what; cause != null; cause = cause.getCause()) {
-            if (!(cause instanceof OutOfMemoryError)) continue;
-            String said = String.valueOf(cause.getMessage());
-            return "moldau: halted, out of memory on " + where + " (" + said + "). " + remedy(said);
+            if (!(cause instanceof OutOfMemoryError full)) continue;
+            return "moldau: halted, out of memory on " + where + " (" + full.getMessage() + "). " + remedy(full);
         }
         return "moldau: halted by a bug on " + where;
     }
 
-    private static String remedy(String said) {
+    /// A sentence that says how to give the process more of what it has run out of.
+    static String remedy(OutOfMemoryError full) {
+        String said = String.valueOf(full.getMessage());
         if (said.contains("native thread")) return "Raise the limit of processes (`ulimit -u`) and start again.";
         if (said.contains("direct buffer")) return "Raise -XX:MaxDirectMemorySize in KAFKA_HEAP_OPTS and start again.";
         long heapMib = Runtime.getRuntime().maxMemory() >> 20;

@@ -10,7 +10,6 @@ import java.net.URI;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.concurrent.ExecutionException;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.HttpsURLConnection;
 import moldau.base.Web;
+import moldau.base.failure.InputLimit;
 import moldau.base.fault.WebFault;
 
 /// The HTTP client of nodes, commands and libraries. It uses the JDK's blocking client, which starts no event loop in
@@ -40,7 +40,9 @@ public final class OsWeb implements Web {
     /// Reads a truststore or a keystore that the options of a route name.
     public static byte[] file(String path) {
         try {
-            return Files.readAllBytes(Path.of(path));
+            return WholeFile.read(Path.of(path), InputLimit.KEY_FILE);
+        } catch (InputLimit.Exceeded e) {
+            throw new UncheckedIOException(InputLimit.KEY_FILE.refusal(path), e);
         } catch (IOException e) {
             throw new UncheckedIOException(path + " cannot be read", e);
         }

@@ -2,7 +2,6 @@ package moldau.base.os;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import moldau.base.Web;
 import moldau.base.Witness;
 import moldau.base.Work;
 import moldau.base.World;
+import moldau.base.failure.InputLimit;
 
 /// The real world of one node. Making one starts its loops; closing it stops them.
 ///
@@ -139,7 +139,7 @@ public class OsWorld implements World, AutoCloseable {
     public byte[] file(String path) {
         var real = java.nio.file.Path.of(path);
         try {
-            return Files.readAllBytes(real);
+            return WholeFile.read(real, InputLimit.KEY_FILE);
         } catch (IOException e) {
             throw Faults.of(e, "read", real, 0);
         }

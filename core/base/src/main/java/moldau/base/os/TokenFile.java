@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
 import moldau.base.settings.Secret;
 
 /// A file whose first line is the secret that a service asks of its callers. Whoever can read the file may call.
@@ -35,7 +36,8 @@ public record TokenFile(Path path) {
 
     /// @throws IOException also if the first line is empty
     public String read() throws IOException {
-        String token = Utf8Text.of(Files.readAllBytes(path)).lines().findFirst().orElse("").strip();
+        String text = Utf8Text.of(WholeFile.read(path, InputLimit.KEY_FILE));
+        String token = text.lines().findFirst().orElse("").strip();
         if (token.isEmpty()) throw new IOException("the first line of " + path + " is empty");
         return token;
     }

@@ -1,7 +1,6 @@
 package moldau.server.backup;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import moldau.base.audit.Actor;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.Outcome;
 import moldau.base.audit.Resource;
+import moldau.base.failure.InputLimit;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.base.metrics.Metric;
@@ -27,6 +27,7 @@ import moldau.base.metrics.Readings;
 import moldau.base.objectstore.StoreFault;
 import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
+import moldau.base.os.WholeFile;
 import moldau.base.settings.PropertiesText;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
@@ -202,7 +203,7 @@ public final class BackupSchedule implements AutoCloseable {
         String file = settings.get(BrokerSettings.MOLDAU_BACKUP_STORE_CONFIG);
         if (file.isEmpty()) return Map.of();
         try {
-            return PropertiesText.parse(Files.readAllBytes(Path.of(file)));
+            return PropertiesText.parse(WholeFile.read(Path.of(file), InputLimit.SETTINGS_FILE));
         } catch (Malformed e) {
             throw BackupFailure.refused("cannot read " + file + ": " + e.getMessage());
         } catch (IOException | InvalidPathException e) {

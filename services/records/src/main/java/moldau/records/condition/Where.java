@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.base.Printable;
+import moldau.base.failure.InputLimit;
 import moldau.client.Received;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.PlainJson;
@@ -70,13 +71,15 @@ public final class Where implements Predicate<Received> {
 
     /// As [#of], for callers that also want [#remarks].
     public static Where parse(String text) {
+        InputLimit.CONDITION.check(text.length(), "the text");
         return new Where(text.strip());
     }
 
     /// Splits at a word that stands between spaces and outside of quotes.
     private static List<String> split(String text, String word) {
         var parts = new ArrayList<String>();
-        Matcher joint = Pattern.compile("(?i)\\s+" + word + "\\s+").matcher(text);
+        // Only the first of several spaces begins a joint, or the time would grow with the square of their number.
+        Matcher joint = Pattern.compile("(?i)(?<!\\s)\\s+" + word + "\\s+").matcher(text).useTransparentBounds(true);
         int from = 0;
         char quote = 0;
         for (int i = 0; i < text.length(); i++) {

@@ -31,7 +31,8 @@ public final class PlainJson {
     public static final int CONTAINER_BYTES = 112;
 
     private static final JsonFactory STRICT = JsonLimits.factory().build();
-    private static final JsonFactory COMMENTED = JsonLimits.factory().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+    private static final JsonFactory OF_SCHEMAS = JsonLimits.schemaFactory().build();
+    private static final JsonFactory COMMENTED = JsonLimits.schemaFactory().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .build();
     static final JsonFactory OF_RECORDS = JsonLimits.factory()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS).build();
@@ -48,7 +49,12 @@ public final class PlainJson {
         return read(STRICT, text);
     }
 
-    /// Like [#read], but allows Java-style comments.
+    /// Like [#read], but with the lower limit of nesting that schemas have.
+    public static Object readSchema(String text) {
+        return read(OF_SCHEMAS, text);
+    }
+
+    /// Like [#readSchema], but allows Java-style comments.
     public static Object readCommented(String text) {
         return read(COMMENTED, text);
     }

@@ -47,7 +47,7 @@ public final class JsonSchema implements ParsedSchema {
     private final StoredTypes types = new StoredTypes();
 
     private JsonSchema(String text, SequencedMap<String, String> references) {
-        tree = PlainJson.read(text);
+        tree = PlainJson.readSchema(text);
         if (!(tree instanceof Map || tree instanceof Boolean)) {
             throw new IllegalArgumentException("a JSON Schema must be an object, true or false");
         }

@@ -44,6 +44,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kotlin.ranges.IntRange;
+import moldau.base.failure.InputLimit;
 
 /// Converts a `.proto` file that the Wire library has parsed into the descriptor that `protoc` would produce. There is
 /// one difference: the entry types of maps come after the declared messages, because the message indexes in records
@@ -51,9 +52,6 @@ import kotlin.ranges.IntRange;
 final class ProtoDescriptors {
     private static final Set<String> SCALARS = Set.of("double", "float", "int32", "int64", "uint32", "uint64",
             "sint32", "sint64", "fixed32", "fixed64", "sfixed32", "sfixed64", "bool", "string", "bytes");
-    /// The nesting limit of messages, since printing a file takes cubic time in its depth. `protoc` allows only 32
-    /// levels.
-    private static final int NESTING_MAX = 100;
     /// What Wire makes of `max` in a range.
     private static final int FIELD_NUMBER_MAX = (1 << 29) - 1;
     private static final Comparator<Location> AS_WRITTEN = Comparator.comparing(Location::getLine)
@@ -71,7 +69,12 @@ final class ProtoDescriptors {
     }
 
     static ProtoFileElement parse(String source) {
-        return ProtoParser.Companion.parse(Location.get("schema"), source);
+        try {
+            return ProtoParser.Companion.parse(Location.get("schema"), source);
+        } catch (StackOverflowError _) {
+            // Wire's parser has no limit of its own, and the stack holds many times as many levels as ours allows.
+            throw new IllegalArgumentException(InputLimit.PROTOBUF_DEPTH.refusal("the schema"));
+        }
     }
 
     /// @param linker resolves the names of types
@@ -157,8 +160,7 @@ final class ProtoDescriptors {
     }
 
     private void message(DescriptorProto.Builder message, MessageElement parsed, String outer, int depth) {
-        if (depth > NESTING_MAX) throw new IllegalArgumentException(
-                "the schema is nested more than " + NESTING_MAX + " levels deep");
+        InputLimit.PROTOBUF_DEPTH.check(depth, "the schema");
         String scope = outer.isEmpty() ? parsed.getName() : outer + "." + parsed.getName();
         message.setName(parsed.getName());
         options(parsed.getOptions(), scope, message::getOptionsBuilder);

@@ -7,6 +7,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
+import moldau.base.failure.InputLimit;
 import moldau.records.format.ParsedSchema;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaDefinition;
@@ -21,8 +22,6 @@ public final class SchemaCache {
     private static final int KEPT_BYTES_MAX = 20 << 20;
     private static final int SCHEMAS_MAX = 500;
     private static final int REFERENCES_MAX = 1_000;
-    /// The size limit of a submitted schema together with all its references.
-    private static final int SENT_SIZE_MAX = 4 << 20;
     /// Parsing a large schema takes tens of megabytes.
     private static final int PARSED_AT_ONCE = 2;
 
@@ -91,9 +90,8 @@ public final class SchemaCache {
     ParsedSchema parseSent(SchemaDefinition definition, String context,
             BiFunction<String, Integer, SubjectVersion> versions) {
         Texts texts = texts(definition, context, versions);
-        if (texts.size() <= SENT_SIZE_MAX) return parse(definition, texts);
-        throw new RegistryError(RegistryError.TOO_LARGE,
-                "the schema and its references together have more than " + (SENT_SIZE_MAX >> 20) + " MB");
+        if (texts.size() <= InputLimit.SCHEMA.max()) return parse(definition, texts);
+        throw new RegistryError(RegistryError.TOO_LARGE, InputLimit.SCHEMA.refusal("the schema with its references"));
     }
 
     private static Texts texts(SchemaDefinition definition, String context,

@@ -24,7 +24,9 @@ import moldau.analytics.service.AnalyticsSettings;
 import moldau.analytics.service.AnalyticsTopics;
 import moldau.base.Endpoint;
 import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
 import moldau.base.os.DurableFile;
+import moldau.base.os.WholeFile;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -191,8 +193,8 @@ final class AnalyticsOptions {
 
     private static String text(Path file) throws IOException {
         try {
-            return Utf8Text.of(Files.readAllBytes(file));
-        } catch (CharConversionException e) {
+            return Utf8Text.of(WholeFile.read(file, InputLimit.KEY_FILE));
+        } catch (CharConversionException | InputLimit.Exceeded e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
         }
     }

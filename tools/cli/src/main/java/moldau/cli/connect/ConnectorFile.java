@@ -4,7 +4,6 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,7 +12,9 @@ import java.util.Map;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.base.fault.Malformed;
+import moldau.base.os.WholeFile;
 import moldau.base.settings.PropertiesText;
 import moldau.records.json.PlainJson;
 
@@ -51,7 +52,7 @@ record ConnectorFile(String file, Map<String, String> settings) {
     /// Reads a file that the user has named.
     static byte[] bytes(String file) {
         try {
-            return Files.readAllBytes(Path.of(file));
+            return WholeFile.read(Path.of(file), InputLimit.SETTINGS_FILE);
         } catch (NoSuchFileException _) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
         } catch (IOException e) {

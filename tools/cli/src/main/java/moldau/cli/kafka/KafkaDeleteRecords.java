@@ -18,12 +18,12 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.admin.KeyedResults;
+import moldau.records.json.JsonLimits;
 import moldau.wire.Errors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// `kafka-delete-records.sh`: deletes the records before given offsets.
 ///
@@ -88,7 +88,7 @@ final class KafkaDeleteRecords {
     /// @throws Failure if a partition is named twice, or not at all, or there are no partitions
     static Map<TopicPartition, Long> read(byte[] text) {
         Map<TopicPartition, Long> before = new TreeMap<>();
-        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser json = JsonLimits.factory().build().createParser(ObjectReadContext.empty(), text)) {
             int depth = 0;
             boolean hasPartitions = false;
             var row = new Row();

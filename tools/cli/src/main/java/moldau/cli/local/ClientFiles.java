@@ -1,7 +1,6 @@
 package moldau.cli.local;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +13,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.InlineStores;
@@ -130,7 +131,7 @@ public final class ClientFiles {
 
     private static byte[] bytes(String path) {
         try {
-            return Files.readAllBytes(Path.of(path));
+            return WholeFile.read(Path.of(path), InputLimit.KEY_FILE);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", path + " cannot be read: " + e.getMessage());
         }

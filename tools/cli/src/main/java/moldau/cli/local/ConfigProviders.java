@@ -2,7 +2,6 @@ package moldau.cli.local;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +12,9 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.base.fault.Malformed;
+import moldau.base.os.WholeFile;
 import moldau.base.settings.PropertiesText;
 
 /// Resolves config provider placeholders in a properties file (KIP-297, KIP-421), which keep secrets out of it:
@@ -109,8 +110,8 @@ public final class ConfigProviders {
         Path plain = file.toAbsolutePath().normalize();
         if (!roots.isEmpty() && roots.stream().noneMatch(root -> isInside(root, plain))) return null;
         try {
-            return find.apply(Files.readAllBytes(plain));
-        } catch (Malformed e) {
+            return find.apply(WholeFile.read(plain, InputLimit.SETTINGS_FILE));
+        } catch (Malformed | InputLimit.Exceeded e) {
             throw wrong("cannot read the file " + plain + ", which a setting refers to: " + e.getMessage());
         } catch (IOException e) {
             throw wrong("cannot read the file " + plain + ", which a setting refers to");

@@ -1,12 +1,13 @@
 package moldau.cli.local;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.base.os.DurableFile;
+import moldau.base.os.WholeFile;
 
 /// Writes files that only their owner can read, from the moment they are created.
 public final class SecretFile {
@@ -35,7 +36,8 @@ public final class SecretFile {
     /// @param what describes the expected content in the error message
     public static String firstLine(String file, String what) {
         try {
-            String first = Utf8Text.of(Files.readAllBytes(Path.of(file))).lines().findFirst().orElse("");
+            String text = Utf8Text.of(WholeFile.read(Path.of(file), InputLimit.KEY_FILE));
+            String first = text.lines().findFirst().orElse("");
             if (!first.isEmpty()) return first;
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());

@@ -1,13 +1,14 @@
 package moldau.cli.local;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.base.fault.Malformed;
+import moldau.base.os.WholeFile;
 import moldau.base.settings.PropertiesText;
 import moldau.broker.config.NodeSettings;
 
@@ -25,7 +26,8 @@ public final class SettingsFile {
     /// As [#read(String)], for a process with these variables.
     public static Map<String, String> read(String file, Map<String, String> environment) {
         try {
-            return ConfigProviders.filled(PropertiesText.parse(Files.readAllBytes(Path.of(file))), environment);
+            byte[] text = WholeFile.read(Path.of(file), InputLimit.SETTINGS_FILE);
+            return ConfigProviders.filled(PropertiesText.parse(text), environment);
         } catch (NoSuchFileException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
         } catch (IOException | Malformed e) {

@@ -15,7 +15,9 @@ import moldau.base.Printable;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.base.os.DurableFile;
+import moldau.base.os.WholeFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
@@ -93,14 +95,20 @@ public final class MigrateCommand {
 
     private void visit(Path file) throws IOException {
         String name = name(file);
-        if (BUILDS.contains(name)) {
-            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("org.apache.kafka")) builds.add(file);
+        if (!BUILDS.contains(name) && ENDINGS.stream().noneMatch(name::endsWith)) return;
+        byte[] bytes;
+        try {
+            bytes = WholeFile.read(file, InputLimit.COMMAND_FILE);
+        } catch (InputLimit.Exceeded _) {
+            unread.add(InputLimit.COMMAND_FILE.refusal(Printable.escape(file.toString())));
             return;
         }
-        if (ENDINGS.stream().noneMatch(name::endsWith)) return;
-        byte[] bytes = Files.readAllBytes(file);
         // Only ASCII is changed, so any encoding that extends ASCII can be read as Latin-1, which keeps every byte.
         String source = new String(bytes, StandardCharsets.ISO_8859_1);
+        if (BUILDS.contains(name)) {
+            if (source.contains("org.apache.kafka")) builds.add(file);
+            return;
+        }
         if (Utf8Text.isUtf16(bytes)) {
             unread.add(Printable.escape(file.toString()) + " " + Utf8Text.UTF_16_REFUSAL);
             return;

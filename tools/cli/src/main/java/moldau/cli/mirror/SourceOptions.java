@@ -1,13 +1,14 @@
 package moldau.cli.mirror;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.InlineStores;
@@ -85,7 +86,7 @@ final class SourceOptions {
 
     private static byte[] bytes(String file) {
         try {
-            return Files.readAllBytes(Path.of(file));
+            return WholeFile.read(Path.of(file), InputLimit.KEY_FILE);
         } catch (IOException e) {
             throw Failure.usage("cannot read " + file + ": " + e);
         }

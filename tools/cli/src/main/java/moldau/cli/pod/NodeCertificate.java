@@ -1,7 +1,6 @@
 package moldau.cli.pod;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
@@ -9,6 +8,9 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import moldau.base.tls.Authority;
 
 /// The certificate that all pods show to clients and to each other. A wrong one would only appear as handshakes that
@@ -19,7 +21,7 @@ record NodeCertificate(X509Certificate certificate) {
 
     static NodeCertificate read(Path file) {
         try {
-            return parse(Files.readString(file), file.toString());
+            return parse(Utf8Text.of(WholeFile.read(file, InputLimit.KEY_FILE)), file.toString());
         } catch (IOException e) {
             throw PodPreparation.invalid(file + " cannot be read: " + e.getMessage());
         }

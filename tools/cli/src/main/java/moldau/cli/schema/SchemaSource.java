@@ -9,6 +9,7 @@ import java.util.List;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Terminal;
@@ -19,8 +20,6 @@ import moldau.registry.rule.Candidate;
 
 /// Reads a schema from a file in any common encoding, with its type and references from the command's options.
 public final class SchemaSource {
-    private static final int BYTES_MAX = 4 << 20;
-
     private SchemaSource() {}
 
     static Grammar addTo(Grammar grammar) {
@@ -50,11 +49,9 @@ public final class SchemaSource {
 
     private static String read(Terminal terminal, String file) {
         try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(Path.of(file))) {
-            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) {
-                throw SchemaFile.misfit(file + " is larger than " + (BYTES_MAX >> 20) + " MB");
-            }
-            return Utf8Text.of(bytes);
+            return Utf8Text.of(InputLimit.SCHEMA.readAll(in));
+        } catch (InputLimit.Exceeded _) {
+            throw InputLimit.SCHEMA.failure(file);
         } catch (NoSuchFileException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
         } catch (IOException e) {

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 import moldau.base.Utf8Text;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import moldau.status.StreamsTopics;
 
 /// A topology as `Topology.describe()` prints it, of our library or of Kafka Streams.
@@ -47,7 +49,7 @@ record TopologyText(List<Part> parts) {
 
     static TopologyText of(Path file) {
         try {
-            return of(Utf8Text.of(Files.readAllBytes(file)), file.toString());
+            return of(Utf8Text.of(WholeFile.read(file, InputLimit.COMMAND_FILE)), file.toString());
         } catch (IOException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
         }

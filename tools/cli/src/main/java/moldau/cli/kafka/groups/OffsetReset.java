@@ -2,7 +2,6 @@ package moldau.cli.kafka.groups;
 
 import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -20,6 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -186,7 +187,8 @@ final class OffsetReset {
         var wanted = new TreeMap<TopicPartition, Target>();
         int number = 0;
         try {
-            for (String line : Utf8Text.of(Files.readAllBytes(Path.of(file))).lines().toList()) {
+            String text = Utf8Text.of(WholeFile.read(Path.of(file), InputLimit.COMMAND_FILE));
+            for (String line : text.lines().toList()) {
                 number++;
                 if (line.isBlank()) continue;
                 // No topic's name has one of these; which of them a spreadsheet writes depends on its country.
@@ -196,7 +198,7 @@ final class OffsetReset {
                 wanted.put(new TopicPartition(cells[first].trim(), Integer.parseInt(cells[first + 1].trim())),
                         new Target.Offset(Long.parseLong(cells[first + 2].trim())));
             }
-        } catch (CharConversionException e) {
+        } catch (CharConversionException | InputLimit.Exceeded e) {
             throw new IllegalArgumentException("Unable to read file " + file + ": " + e.getMessage());
         } catch (IOException e) {
             throw new IllegalArgumentException("Unable to read file " + file);

@@ -3,7 +3,6 @@ package moldau.cli.kafka.perf;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
+import moldau.base.os.WholeFile;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -212,9 +213,11 @@ public final class KafkaProducerPerf {
         try {
             String delimiter = given.get("--payload-delimiter", "\n").replace("\\n", "\n");
             // Byte by byte: payloads are not changed, whatever they are written in.
-            String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+            String text = new String(WholeFile.read(file, InputLimit.COMMAND_FILE), StandardCharsets.ISO_8859_1);
             String end = new String(delimiter.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             for (String each : text.split(end)) payloads.add(each.getBytes(StandardCharsets.ISO_8859_1));
+        } catch (InputLimit.Exceeded e) {
+            throw Failure.usage(InputLimit.COMMAND_FILE.refusal(file.toString()));
         } catch (IOException e) {
             payloads.clear();
         }

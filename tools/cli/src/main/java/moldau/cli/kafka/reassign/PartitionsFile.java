@@ -7,11 +7,11 @@ import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.cli.kafka.tool.PlanValues;
 import moldau.client.TopicPartition;
+import moldau.records.json.JsonLimits;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Files that name partitions; with brokers for them it is a [ReassignmentFile]:
 ///
@@ -24,7 +24,7 @@ final class PartitionsFile {
     /// In the order of the file.
     static List<TopicPartition> read(byte[] text) {
         Set<TopicPartition> found = new LinkedHashSet<>();
-        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser json = JsonLimits.factory().build().createParser(ObjectReadContext.empty(), text)) {
             String topic = "";
             int partition = -1;
             int depth = 0;

@@ -10,11 +10,11 @@ import moldau.base.failure.Failure;
 import moldau.cli.kafka.tool.PlanValues;
 import moldau.cli.terminal.JsonObject;
 import moldau.client.TopicPartition;
+import moldau.records.json.JsonLimits;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// What `kafka-reassign-partitions.sh` reads and writes:
 ///
@@ -29,7 +29,7 @@ public record ReassignmentFile(
 
     public static ReassignmentFile read(byte[] text) {
         var file = new ReassignmentFile(new LinkedHashMap<>(), new LinkedHashMap<>());
-        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser json = JsonLimits.factory().build().createParser(ObjectReadContext.empty(), text)) {
             int depth = 0;
             var row = new Row();
             for (JsonToken token; (token = json.nextToken()) != null; ) {
@@ -115,7 +115,7 @@ public record ReassignmentFile(
     /// Topics of a file that names topics alone.
     static List<String> topics(byte[] text) {
         var found = new ArrayList<String>();
-        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser json = JsonLimits.factory().build().createParser(ObjectReadContext.empty(), text)) {
             for (JsonToken token; (token = json.nextToken()) != null; ) {
                 if (token != JsonToken.PROPERTY_NAME || json.currentName().equals("topics")) continue;
                 String name = json.currentName();
