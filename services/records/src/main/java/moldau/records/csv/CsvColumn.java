@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.failure.Failure;
 import moldau.records.format.FieldType;
 import moldau.records.format.ValueType;
 import moldau.records.input.InputProblems;
@@ -21,15 +22,10 @@ final class CsvColumn {
 
     /// What spreadsheets and databases write for a missing number.
     private static final Set<String> MISSING = Set.of("null", "NULL", "\\N", "NA", "N/A", "n/a", "#N/A", "NaN", "-");
-    /// A sign or leading zeros, which are harmless where a schema asks for a number.
-    private static final Pattern PADDING = Pattern.compile("^\\+?0*(?=\\d)|(?<=^-)0+(?=\\d)");
     /// How accountants write negative numbers: `(7.5)` and `7.5-`.
     private static final Pattern BOOKED_NEGATIVE = Pattern.compile("\\((\\d[^()]*)\\)|(\\d.*)-");
-    private static final Pattern FULL_WIDTH = Pattern.compile("[０-９．，－]");
     /// An IP address such as `192.168.100.101` is also a number with points between its thousands.
     private static final Pattern ADDRESS = Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)(?:\\.|$)){4}");
-    /// A grade such as `1-` is also a negative number, as accountants write it.
-    private static final Pattern GRADE = Pattern.compile("[1-6]-?");
     private static final Pattern BARE_EXPONENT = Pattern.compile("-?\\de\\d{2,3}");
 
     /// How cells are parsed. With `ANY`, they decide that themselves.
@@ -95,10 +91,11 @@ final class CsvColumn {
             return;
         }
         boolean withPoint = Notation.POINT.accepts(cell);
-        boolean withComma = Notation.COMMA.accepts(cell);
+        boolean hasSeparator = cell.indexOf('.') >= 0 || cell.indexOf(',') >= 0;
+        boolean withComma = hasSeparator ? Notation.COMMA.accepts(cell) : withPoint;
         hasOrdinaryNumber |= (withPoint || withComma) && !text.startsWith("(") && !text.endsWith("-");
         hasOnlyAddresses = hasOnlyAddresses && ADDRESS.matcher(cell).matches();
-        hasOnlyGrades = hasOnlyGrades && GRADE.matcher(text).matches();
+        hasOnlyGrades = hasOnlyGrades && isGrade(text);
         hasTrailingMinus |= text.endsWith("-");
         if ((withPoint || withComma) && groups.see(cell) && firstGrouped == null) firstGrouped = new Cell(line, cell);
         if (withPoint || withComma) numbers++;
@@ -106,22 +103,46 @@ final class CsvColumn {
         else if (texts++ == 0) firstText = new Cell(line, text);
         if (withPoint && !withComma && onlyWithPoint == null) onlyWithPoint = new Cell(line, cell);
         if (withComma && !withPoint && onlyWithComma == null) onlyWithComma = new Cell(line, cell);
-        boolean hasSeparator = cell.indexOf('.') >= 0 || cell.indexOf(',') >= 0;
         if (withPoint && withComma && hasSeparator && ambiguous == null) ambiguous = new Cell(line, cell);
     }
 
     /// Normalizes a cell for number parsing: full-width digits, accounting negatives and, in declared numbers, padding.
     private String plain(String text) {
         String cell = text.strip();
-        if (FULL_WIDTH.matcher(cell).lookingAt()) cell = Normalizer.normalize(cell, Normalizer.Form.NFKC);
-        Matcher negative = BOOKED_NEGATIVE.matcher(cell);
-        if (negative.matches()) cell = "-" + negative.group(negative.group(1) == null ? 2 : 1);
-        return declaredKind == Kind.NUMBER ? PADDING.matcher(cell).replaceFirst("") : cell;
+        if (cell.isEmpty()) return cell;
+        if (isFullWidth(cell.charAt(0))) cell = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        if (cell.charAt(0) == '(' || cell.charAt(cell.length() - 1) == '-') {
+            Matcher negative = BOOKED_NEGATIVE.matcher(cell);
+            if (negative.matches()) cell = "-" + negative.group(negative.group(1) == null ? 2 : 1);
+        }
+        return declaredKind == Kind.NUMBER ? withoutPadding(cell) : cell;
+    }
+
+    private static boolean isFullWidth(char each) {
+        return each >= '０' && each <= '９' || each == '．' || each == '，' || each == '－';
+    }
+
+    /// A plus sign and leading zeros are harmless where a schema asks for a number.
+    private static String withoutPadding(String cell) {
+        boolean isNegative = cell.charAt(0) == '-';
+        int start = isNegative || cell.charAt(0) == '+' ? 1 : 0;
+        int last = start + NumberText.digitsAt(cell, start) - 1;
+        if (last < start) return cell;
+        int first = start;
+        while (first < last && cell.charAt(first) == '0') first++;
+        if (!isNegative) return cell.substring(first);
+        return first == start ? cell : "-" + cell.substring(first);
+    }
+
+    /// A grade such as `1-` is also a negative number, as accountants write it.
+    private static boolean isGrade(String text) {
+        boolean isOneDigit = text.length() == 1 || text.length() == 2 && text.charAt(1) == '-';
+        return isOneDigit && text.charAt(0) >= '1' && text.charAt(0) <= '6';
     }
 
     /// Such a cell is a number as polars writes it, or an id.
     private static boolean isBareExponent(String cell) {
-        return BARE_EXPONENT.matcher(cell).matches();
+        return cell.indexOf('e') > 0 && BARE_EXPONENT.matcher(cell).matches();
     }
 
     private static boolean isBoolean(String cell) {
@@ -209,22 +230,28 @@ final class CsvColumn {
             return text.isEmpty() && (!declared.isRequired() || declared.isNullable()) ? null : text;
         }
         String cell = kind == Kind.NUMBER ? plain(text) : text.strip();
-        if (cell.isEmpty() || MISSING.contains(cell)) return null;
-        if (kind == Kind.NUMBER && notation.accepts(cell)) return asDeclared(notation.parse(cell));
         // Very long digit strings normally count as ids, but a schema may declare an unsigned number or a decimal.
-        if (kind == Kind.NUMBER && notation.acceptsAnyLength(cell)) return asDeclared(notation.parse(cell));
+        boolean isNumber = kind == Kind.NUMBER && (notation.accepts(cell) || notation.acceptsAnyLength(cell));
+        if (isNumber) return asDeclared(notation.parse(cell));
+        if (kind == Kind.BOOLEAN && (cell.equalsIgnoreCase("true") || cell.equals("1"))) return true;
+        if (kind == Kind.BOOLEAN && (cell.equalsIgnoreCase("false") || cell.equals("0"))) return false;
+        if (cell.isEmpty() || MISSING.contains(cell)) return null;
         if (kind == Kind.NUMBER && NumberText.notFinite(cell) instanceof Double it) return it.isNaN() ? null : it;
-        if (kind == Kind.BOOLEAN && (isBoolean(cell) || cell.matches("[01]"))) {
-            return cell.equals("1") || cell.equalsIgnoreCase("true");
-        }
-        String where = InputProblems.quoted(cell) + " in column " + InputProblems.quoted(name);
-        if (kind != Kind.STRUCTURE) {
-            throw InputProblems.at(line, where + " is not " + (kind == Kind.NUMBER ? "a number" : "true or false"));
-        }
+        return structure(line, cell);
+    }
+
+    /// Reads a cell that is no text, number, boolean or missing value.
+    private Object structure(long line, String cell) {
+        if (kind != Kind.STRUCTURE) throw misfit(line, cell, kind == Kind.NUMBER ? "a number" : "true or false");
         try {
             return PlainJson.readRecord(cell);
         } catch (IllegalArgumentException e) {
-            throw InputProblems.at(line, where + " is not a JSON object or list, which the schema requires");
+            throw misfit(line, cell, "a JSON object or list, which the schema requires");
         }
+    }
+
+    private Failure misfit(long line, String cell, String wanted) {
+        return InputProblems.at(line,
+                InputProblems.quoted(cell) + " in column " + InputProblems.quoted(name) + " is not " + wanted);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.records.json.NotFinite;
 import moldau.records.value.ExportedBytes;
 import moldau.records.value.FieldPath;
@@ -34,7 +35,7 @@ public final class CsvColumns {
             Set.of(TIMESTAMP, PARTITION, OFFSET, KEY, VALUE, NULLS, NONFINITE, HEADERS);
     private static final List<String> RECORD_PARTS = List.of(TIMESTAMP, PARTITION, OFFSET, KEY);
     /// An import takes a row of this many cells, with all additions.
-    private static final int COLUMNS_MAX = CsvRows.CELLS_MAX - (RESERVED.size() - RECORD_PARTS.size());
+    private static final int COLUMNS_MAX = InputLimit.CSV_COLUMNS.max() - (RESERVED.size() - RECORD_PARTS.size());
 
     private final Map<String, FieldPath> columns = new LinkedHashMap<>();
     /// Those of `_value`, `_nulls`, `_nonfinite` and `_headers` that are needed, which come last.
@@ -71,7 +72,7 @@ public final class CsvColumns {
             if (columns.containsKey(each) || !canBeColumn(each)) continue;
             if (columns.size() == COLUMNS_MAX) {
                 throw Failure.of(Exit.FAILED, "M-2045 COLUMNS_DO_NOT_FIT", "the records have more fields than the "
-                                + CsvRows.CELLS_MAX + " columns of a CSV file can hold")
+                                + InputLimit.CSV_COLUMNS.max() + " columns of a CSV file can hold")
                         .hint("choose the columns", "moldau consume -o csv --columns _key,_value");
             }
             columns.put(each, FieldPath.ofValue(each));

@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
@@ -22,6 +23,7 @@ import moldau.records.csv.CsvColumn.Kind;
 import moldau.records.format.FieldType;
 import moldau.records.input.InputProblems;
 import moldau.records.input.InputRecord;
+import moldau.records.json.ObjectBytes;
 import moldau.records.value.ExportedBytes;
 import moldau.records.value.NumberText;
 import moldau.wire.batch.Header;
@@ -32,7 +34,7 @@ import moldau.wire.batch.Header;
 /// A file that Moldau has exported is recognized by its column `_offset`. Its keys, timestamps and headers are
 /// restored, and each of its cells shows its own type.
 public final class CsvFile {
-    private static final Pattern PARTITION = Pattern.compile("\\d{1,9}");
+    private static final int PARTITION_DIGITS_MAX = 9;
     private static final List<String> NOT_FIELDS =
             List.of(CsvColumns.TIMESTAMP, CsvColumns.PARTITION, CsvColumns.OFFSET, CsvColumns.KEY, CsvColumns.VALUE);
 
@@ -40,6 +42,7 @@ public final class CsvFile {
     private final CsvOptions options;
     private final CsvLayout layout;
     private final List<String> names;
+    private final LooseNames looseNames;
     private final List<CsvColumn> columns = new ArrayList<>();
     private final List<ExportedColumn> exported = new ArrayList<>();
     private final boolean isExport;
@@ -48,7 +51,9 @@ public final class CsvFile {
     private final boolean keepsReturns;
     private final boolean hasSchema;
     /// The columns that the user wants as text.
-    private final List<Integer> texts;
+    private final BitSet texts = new BitSet();
+    /// The columns that hold fields of the value, and no other part of a record.
+    private final int[] fieldIndexes;
     private final int keyIndex;
     private final int timeIndex;
     /// How messages name the time column; null if there is none.
@@ -57,6 +62,7 @@ public final class CsvFile {
     private final int valueIndex;
     /// The columns that only an export has; -1 for each that is missing.
     private final int offsetIndex;
+    private final int partitionIndex;
     private final int nullsIndex;
     private final int nonfiniteIndex;
     private final int headersIndex;
@@ -67,11 +73,13 @@ public final class CsvFile {
         this.options = options;
         this.layout = layout;
         this.names = layout.names();
+        this.looseNames = new LooseNames(names);
         this.offsetIndex = names.indexOf(CsvColumns.OFFSET);
         this.isExport = offsetIndex >= 0;
         this.hasIndex = isExport && layout.header().cells().getFirst().isEmpty();
         this.keepsReturns = isExport || text.endsLinesWithFeed();
         this.nonfiniteIndex = isExport ? names.indexOf(CsvColumns.NONFINITE) : -1;
+        this.partitionIndex = isExport ? names.indexOf(CsvColumns.PARTITION) : -1;
         this.nullsIndex = isExport ? names.indexOf(CsvColumns.NULLS) : -1;
         this.headersIndex = isExport ? names.indexOf(CsvColumns.HEADERS) : -1;
         this.hasSchema = !schema.isEmpty();
@@ -82,13 +90,16 @@ public final class CsvFile {
         boolean hasFields = IntStream.range(0, names.size())
                 .anyMatch(i -> i != keyIndex && i != timeIndex && !NOT_FIELDS.contains(names.get(i)));
         this.valueIndex = isExport || !hasFields ? names.indexOf(CsvColumns.VALUE) : -1;
-        this.texts = options.textColumns().stream().map(each -> index(each, null)).toList();
+        this.fieldIndexes = IntStream.range(0, names.size()).filter(i -> isField(names.get(i))).toArray();
+        options.textColumns().forEach(each -> texts.set(index(each, null)));
+        var inSchema = new LooseNames(schema.keySet());
+        var fields = new HashSet<String>();
         for (String each : names) {
-            String field = Objects.requireNonNullElse(alike(each, schema.keySet()), each);
-            if (columns.stream().anyMatch(column -> column.name.equals(field))) {
+            String field = Objects.requireNonNullElse(alike(each, inSchema), each);
+            if (!fields.add(field)) {
                 throw InputProblems.of("two columns stand for the field " + InputProblems.quoted(field));
             }
-            boolean isText = texts.contains(columns.size()) || !isField(each);
+            boolean isText = texts.get(columns.size()) || !isField(each);
             FieldType declared = isText ? CsvColumn.TEXT : schema.getOrDefault(field, CsvColumn.UNDECLARED);
             columns.add(new CsvColumn(field, declared));
             exported.add(new ExportedColumn());
@@ -114,19 +125,13 @@ public final class CsvFile {
         return csv;
     }
 
-    /// The candidate that is this name, or else that differs from it only in letter case, spaces or underscores.
-    private static String alike(String name, Collection<String> candidates) {
-        if (candidates.contains(name) || NOT_FIELDS.contains(name)) return name;
-        return candidates.stream().filter(each -> plain(each).equals(plain(name))).findFirst().orElse(null);
-    }
-
-    private static String plain(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
+    private static String alike(String name, LooseNames candidates) {
+        return NOT_FIELDS.contains(name) ? name : candidates.find(name);
     }
 
     /// The position of the column that the user has named, or else of the column `otherwise`; -1 for neither.
     private int index(String given, String otherwise) {
-        int index = names.indexOf(given == null ? otherwise : alike(given, names));
+        int index = names.indexOf(given == null ? otherwise : alike(given, looseNames));
         if (index >= 0 || given == null) return index;
         throw InputProblems.of("there is no column " + InputProblems.quoted(given))
                 .hint("the columns", Printable.escape(String.join(", ", names)));
@@ -135,7 +140,7 @@ public final class CsvFile {
     private void settleTypes(Consumer<String> notice) throws IOException {
         var first = new ArrayList<CsvRow>(1);
         boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.size() > 1;
-        Set<String> known = Set.copyOf(names);
+        Set<String> known = new HashSet<>(names);
         CsvRow last = eachRow(row -> {
             if (isLayoutGuessed) refuseOtherHeader(row, known);
             if (first.isEmpty()) first.add(row);
@@ -158,8 +163,8 @@ public final class CsvFile {
     }
 
     private void see(CsvRow row) {
-        for (int i = 0; i < columns.size(); i++) {
-            if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
+        for (int i : fieldIndexes) {
+            if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cell(i));
             else if (columns.get(i).declaredKind() == Kind.ANY) exported.get(i).see(text(row, i), hasTextMark(row, i));
         }
     }
@@ -173,7 +178,7 @@ public final class CsvFile {
     /// the export with another separator, it may have decimal commas, so this holds only for quoted cells, lists and
     /// objects. If a schema declares the type, it holds only for cells that the column would parse differently.
     private boolean showsItsType(CsvRow row, int index) {
-        if (!isExport || texts.contains(index)) return false;
+        if (!isExport || texts.get(index)) return false;
         String cell = text(row, index);
         if (layout.separator() != ',' && !row.quoted().get(index) && !ExportedCell.isStructure(cell)) return false;
         return switch (columns.get(index).declaredKind()) {
@@ -188,8 +193,7 @@ public final class CsvFile {
     /// How the file is read: its separator, and the types of its columns.
     public String reading() {
         var byType = new LinkedHashMap<String, List<String>>();
-        for (int i = 0; i < columns.size(); i++) {
-            if (!isField(names.get(i))) continue;
+        for (int i : fieldIndexes) {
             byType.computeIfAbsent(columns.get(i).type(), _ -> new ArrayList<>()).add(columns.get(i).name);
         }
         String types = isExport && !hasSchema ? "; types as exported" : byType.entrySet().stream()
@@ -229,9 +233,11 @@ public final class CsvFile {
     /// Rejects a row that looks like a different header. If files with different columns were concatenated, the later
     /// rows would get the wrong field names.
     private void refuseOtherHeader(CsvRow row, Set<String> known) {
-        int count = 0;
-        for (String each : row.cells()) if (known.contains(Utf8Text.withoutMark(each))) count++;
-        if (count <= names.size() / 2 || row.cells().stream().distinct().count() < count) return;
+        int count = row.cells().size();
+        for (String each : row.cells()) {
+            if (!known.contains(Utf8Text.withoutMark(each)) && --count <= names.size() / 2) return;
+        }
+        if (row.cells().stream().distinct().count() < count) return;
         throw InputProblems.at(row.line(), "the row seems to be another header, with other columns than the first")
                 .hint("to import files with different columns", "name each of them: --csv FILE FILE")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
@@ -262,18 +268,25 @@ public final class CsvFile {
     private boolean repeatsHeader(CsvRow row) {
         List<String> header = layout.header().cells();
         return header.size() > 1 && row.cells().size() == header.size()
-                && row.cells().subList(1, header.size()).equals(header.subList(1, header.size()))
-                && Utf8Text.withoutMark(row.cells().getFirst()).equals(header.getFirst());
+                && Utf8Text.withoutMark(row.cell(0)).equals(header.getFirst())
+                && row.cells().subList(1, header.size()).equals(header.subList(1, header.size()));
     }
 
     /// Reads the rows again, in their order.
-    public void forEach(Consumer<InputRecord> reader) throws IOException {
+    ///
+    /// @param isTyped whether a record that is made of cells has them as a map, for a serializer, instead of as JSON
+    public void forEach(boolean isTyped, Consumer<InputRecord> reader) throws IOException {
+        var json = new ObjectBytes(columns.stream().map(each -> each.name).toList());
         eachRow(row -> {
             byte[] whole = whole(row, valueIndex);
             boolean isTombstone = isTombstone(row, whole);
             if (whole != null && isExport) refuseChangedFields(row, isTombstone ? null : whole);
-            reader.accept(new InputRecord(row.line(), key(row), timestampMs(row), isTombstone ? null : whole,
-                    isTombstone || whole != null ? null : fields(row), headers(row), partition(row)));
+            byte[] key = key(row);
+            long timestampMs = timestampMs(row);
+            boolean isOfCells = !isTombstone && whole == null;
+            byte[] bytes = isTombstone ? null : isOfCells && !isTyped ? asJson(row, json) : whole;
+            Object value = isOfCells && isTyped ? asMap(row) : null;
+            reader.accept(new InputRecord(row.line(), key, timestampMs, bytes, value, headers(row), partition(row)));
         });
     }
 
@@ -284,13 +297,12 @@ public final class CsvFile {
     }
 
     private int partition(CsvRow row) {
-        int index = isExport ? names.indexOf(CsvColumns.PARTITION) : -1;
-        return index >= 0 && PARTITION.matcher(row.cells().get(index)).matches()
-                ? Integer.parseInt(row.cells().get(index)) : Event.ANY;
+        String cell = partitionIndex < 0 ? "" : row.cell(partitionIndex);
+        return cell.length() <= PARTITION_DIGITS_MAX && NumberText.isDigits(cell) ? Integer.parseInt(cell) : Event.ANY;
     }
 
     private String text(CsvRow row, int index) {
-        return isExport ? CsvLine.original(row.cells().get(index)) : row.cells().get(index);
+        return isExport ? CsvLine.original(row.cell(index)) : row.cell(index);
     }
 
     /// Returns a cell as the bytes of a record's key or value. In an export, quotes distinguish empty from null.
@@ -304,7 +316,7 @@ public final class CsvFile {
 
     /// A tombstone deletes its key from a compacted topic, so an empty row is one only if the user says so.
     private boolean isTombstone(CsvRow row, byte[] whole) {
-        if (whole != null) return isExport && row.cells().get(valueIndex).equals(ExportedBytes.TOMBSTONE);
+        if (whole != null) return isExport && row.cell(valueIndex).equals(ExportedBytes.TOMBSTONE);
         if (!options.emptyIsTombstone() && !isExport || !isEmpty(row)) return false;
         if (options.emptyIsTombstone()) return true;
         throw InputProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
@@ -315,8 +327,8 @@ public final class CsvFile {
     /// The row's whole value is what is sent, so a change to one of its other cells would be lost.
     private void refuseChangedFields(CsvRow row, byte[] whole) {
         WholeValue stored = WholeValue.of(whole);
-        for (int i = 0; i < columns.size(); i++) {
-            if (!isField(names.get(i)) || stored.agreesWith(names.get(i), text(row, i))) continue;
+        for (int i : fieldIndexes) {
+            if (stored.agreesWith(names.get(i), text(row, i))) continue;
             throw InputProblems.at(row.line(), "column " + InputProblems.quoted(names.get(i)) + " has "
                             + InputProblems.quoted(text(row, i)) + ", which contradicts the row's " + CsvColumns.VALUE)
                     .hint("to send the row's fields", "empty its cell in " + CsvColumns.VALUE)
@@ -324,19 +336,29 @@ public final class CsvFile {
         }
     }
 
-    private Map<String, Object> fields(CsvRow row) {
-        var fields = new LinkedHashMap<String, Object>();
-        List<?> nulls = listed(row, nullsIndex);
-        List<?> nonfinite = listed(row, nonfiniteIndex);
-        for (int i = 0; i < columns.size(); i++) {
-            if (!isField(names.get(i))) continue;
-            boolean isNull = nulls.contains(names.get(i)) && row.cells().get(i).isEmpty() && !isQuotedAsText(row, i);
+    private byte[] asJson(CsvRow row, ObjectBytes json) {
+        json.begin();
+        eachField(row, json);
+        return json.end();
+    }
+
+    private Map<String, Object> asMap(CsvRow row) {
+        Map<String, Object> fields = LinkedHashMap.newLinkedHashMap(fieldIndexes.length);
+        eachField(row, (value, index) -> fields.put(columns.get(index).name, value));
+        return fields;
+    }
+
+    /// @param taker gets each field that the row has, with the index of its column
+    private void eachField(CsvRow row, ObjIntConsumer<Object> taker) {
+        Set<?> nulls = listed(row, nullsIndex);
+        Set<?> nonfinite = listed(row, nonfiniteIndex);
+        for (int i : fieldIndexes) {
+            boolean isNull = nulls.contains(names.get(i)) && row.cell(i).isEmpty() && !isQuotedAsText(row, i);
             Object value = isNull ? null : field(row, i, nonfinite.contains(names.get(i)));
             // A field that is left out gets the schema's default.
             boolean isKept = value != null || isNull || !hasSchema && !isExport || columns.get(i).needsNull();
-            if (isKept) fields.put(columns.get(i).name, value);
+            if (isKept) taker.accept(value, i);
         }
-        return fields;
     }
 
     /// @param wasNonfinite whether the field was NaN or infinite when it was exported. pandas saves NaN as nothing.
@@ -352,17 +374,19 @@ public final class CsvFile {
 
     /// Whether the row has no fields. This checks the raw cells, because a schema can turn an empty cell into `""`.
     private boolean isEmpty(CsvRow row) {
-        boolean namesFields = !listed(row, nullsIndex).isEmpty() || !listed(row, nonfiniteIndex).isEmpty();
-        return !namesFields && IntStream.range(0, names.size())
-                .filter(i -> isField(names.get(i)) && (isExport || i != keyIndex && i != timeIndex))
-                .allMatch(i -> row.cells().get(i).isEmpty() && !isQuotedAsText(row, i));
+        if (!listed(row, nullsIndex).isEmpty() || !listed(row, nonfiniteIndex).isEmpty()) return false;
+        for (int i : fieldIndexes) {
+            boolean isAlsoPart = !isExport && (i == keyIndex || i == timeIndex);
+            if (!isAlsoPart && (!row.cell(i).isEmpty() || isQuotedAsText(row, i))) return false;
+        }
+        return true;
     }
 
     /// The names of the fields that the column `_nulls` or `_nonfinite` lists.
-    private List<?> listed(CsvRow row, int index) {
+    private Set<?> listed(CsvRow row, int index) {
         String cell = index < 0 ? "" : text(row, index);
-        if (cell.isEmpty()) return List.of();
-        if (ExportedCell.value(cell, false) instanceof List<?> list) return list;
+        if (cell.isEmpty()) return Collections.emptySet();
+        if (ExportedCell.value(cell, false) instanceof List<?> list) return new HashSet<>(list);
         throw InputProblems.at(row.line(), names.get(index) + " must be a list of names in JSON");
     }
 
@@ -378,11 +402,11 @@ public final class CsvFile {
     /// Whether quotes or an apostrophe mark the cell as a string. The string `-5` is exported with a leading
     /// apostrophe, so that spreadsheets do not run it as a formula, and the number -5 without one.
     private boolean hasTextMark(CsvRow row, int index) {
-        return isQuotedAsText(row, index) || row.cells().get(index).startsWith("'");
+        return isQuotedAsText(row, index) || row.cell(index).startsWith("'");
     }
 
     private long timestampMs(CsvRow row) {
-        String cell = timeIndex < 0 ? "" : row.cells().get(timeIndex).strip();
+        String cell = timeIndex < 0 ? "" : row.cell(timeIndex).strip();
         if (!cell.isEmpty()) return options.times().timestampMs(row.line(), timePlace, cell);
         if (options.timeColumn() == null || options.allowsMissing()) return Event.NOW;
         throw InputProblems.lacking(row.line(), timePlace);

@@ -20,7 +20,8 @@ record CsvLayout(char separator, CsvRow header) {
     private static final String SEPARATORS = "\t;|,";
     private static final int SAMPLE_ROWS = 100;
     private static final int SAMPLE_CHARS = 1 << 20;
-    private static final String NUMBER_OR_TIME = "[-+]?\\d[\\d.,:/T -]*Z?";
+    private static final Pattern NUMBER_OR_TIME = Pattern.compile("[-+]?\\d[\\d.,:/T -]*Z?");
+    private static final Pattern STRAY_QUOTE = Pattern.compile("[" + SEPARATORS + "]\"");
     /// A column name as programs write it.
     private static final Pattern NAME = Pattern.compile("[a-z][a-z_]*");
     private static final Pattern DATED = Pattern.compile("(?i)\\d{4}-\\d\\d|\\d[./]\\d\\d?[./]\\d\\d"
@@ -73,7 +74,7 @@ record CsvLayout(char separator, CsvRow header) {
     /// Whether the row looks as if a quoted cell was split at the wrong character.
     private static boolean hasStrayQuote(CsvRow row) {
         for (int i = 0; i < row.cells().size(); i++) {
-            if (!row.quoted().get(i) && row.cells().get(i).matches("(?s).*[\t;|,]\".*")) return true;
+            if (!row.quoted().get(i) && STRAY_QUOTE.matcher(row.cell(i)).find()) return true;
         }
         return false;
     }
@@ -115,7 +116,8 @@ record CsvLayout(char separator, CsvRow header) {
             if (doubtful != null) throw titleOrHeader(doubtful, row);
             if (named < usual) throw noHeader(row, "it has " + row.filled() + " names for " + usual + " columns");
             for (String each : row.cells()) {
-                if (each.matches(NUMBER_OR_TIME)) throw noHeader(row, InputProblems.quoted(each) + " looks like data");
+                if (!NUMBER_OR_TIME.matcher(each).matches()) continue;
+                throw noHeader(row, InputProblems.quoted(each) + " looks like data");
             }
             List<CsvRow> below = sample.subList(sample.indexOf(row) + 1, sample.size());
             if (isTitleAbove(row, below)) throw titleOrHeader(row, below.getFirst());

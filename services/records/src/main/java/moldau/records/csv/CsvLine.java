@@ -2,19 +2,18 @@ package moldau.records.csv;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.regex.Pattern;
 import moldau.records.json.PlainJson;
+import moldau.records.value.NumberText;
 
 /// Writes values as one line of a CSV file (RFC 4180). Unless it is plain, no text can run as a formula.
 public final class CsvLine {
     /// pandas reads only 17 digits of a number, and counts the zeros after the point among them.
     private static final int SCALE_MAX = 16;
-    /// Spreadsheets take a cell that begins like this for a formula, unless an apostrophe comes first.
-    private static final Pattern FORMULA = Pattern.compile("'*(?:[\\t\\r\\n]|\\s*[-=+@＝＋－＠])");
-    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]");
-    /// Quotes tell a reader that this is a text, although it looks like another value.
-    private static final Pattern LOOKS_TYPED = Pattern.compile("(?i)[-−(]?[\\d.'’ \\u00a0\\u202f０-９．，]*"
-            + "(?:(?<=\\d)e[-+]?\\d+)?[-)]?|true|false|null|\\\\N|#?N/A|NA|NaN|[-+]?inf(?:inity)?");
+    private static final String FORMULA_SIGNS = "-=+@＝＋－＠";
+    /// What may stand between the digits of a number, in any notation.
+    private static final String NUMBER_SIGNS = ".'’ \u00a0\u202f．，";
+    /// In any letter case, these are booleans or missing values.
+    private static final String[] TYPED_WORDS = {"true", "false", "null", "\\N", "N/A", "#N/A", "NA"};
 
     /// A number or a mark that is written as it stands, such as `-inf`.
     public record Spelled(String number) {}
@@ -48,14 +47,55 @@ public final class CsvLine {
         return line.substring(0, Math.max(0, line.length() - 1));
     }
 
+    /// Spreadsheets take a cell for a formula if it begins with a tab, a line break, or a sign such as `=` behind any
+    /// white space. Apostrophes before that count too, because one of them is taken off again.
     static boolean isFormula(String text) {
-        return FORMULA.matcher(text).lookingAt();
+        int at = 0;
+        while (at < text.length() && text.charAt(at) == '\'') at++;
+        for (int first = at; at < text.length(); at++) {
+            char each = text.charAt(at);
+            if (at == first && (each == '\t' || each == '\r' || each == '\n')) return true;
+            boolean isSpace = each == ' ' || each >= '\t' && each <= '\r';
+            if (!isSpace) return FORMULA_SIGNS.indexOf(each) >= 0;
+        }
+        return false;
     }
 
     private static String cell(String text) {
-        boolean isBare = !NEEDS_QUOTES.matcher(text).find() && !LOOKS_TYPED.matcher(text).matches()
-                && text.strip().length() == text.length();
-        return isBare ? text : '"' + text.replace("\"", "\"\"") + '"';
+        return needsQuotes(text) ? '"' + text.replace("\"", "\"\"") + '"' : text;
+    }
+
+    /// Beside what CSV demands, quotes keep the spaces around a text, and tell a reader that it is a text although it
+    /// looks like another value.
+    static boolean needsQuotes(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            if (each > ';') continue;
+            if (each == '"' || each == ',' || each == ';' || each == '\t' || each == '\r' || each == '\n') return true;
+        }
+        return looksLikeNumber(text) || isTypedWord(text) || text.strip().length() != text.length();
+    }
+
+    /// This is generous: a sign or a parenthesis, any mix of digits and separators, an exponent, and a closing sign.
+    private static boolean looksLikeNumber(String text) {
+        int at = text.startsWith("-") || text.startsWith("−") || text.startsWith("(") ? 1 : 0;
+        while (at < text.length() && isOfNumber(text.charAt(at))) at++;
+        boolean followsDigit = at > 0 && NumberText.digitsAt(text, at - 1) > 0;
+        if (followsDigit && (text.startsWith("e", at) || text.startsWith("E", at))) {
+            int first = text.startsWith("-", at + 1) || text.startsWith("+", at + 1) ? at + 2 : at + 1;
+            int digits = NumberText.digitsAt(text, first);
+            if (digits > 0) at = first + digits;
+        }
+        return at == text.length() || at == text.length() - 1 && (text.endsWith("-") || text.endsWith(")"));
+    }
+
+    private static boolean isOfNumber(char each) {
+        return each >= '0' && each <= '9' || each >= '０' && each <= '９' || NUMBER_SIGNS.indexOf(each) >= 0;
+    }
+
+    private static boolean isTypedWord(String text) {
+        for (String each : TYPED_WORDS) if (each.equalsIgnoreCase(text)) return true;
+        return NumberText.notFinite(text) != null;
     }
 
     /// The text of a cell that [#of] wrote, without the apostrophe that keeps it from being a formula.

@@ -9,6 +9,10 @@ import java.util.List;
 /// @param cells without the spaces around those that had no quotes, unless the file is an export
 /// @param quoted the indexes of the cells that had quotes
 record CsvRow(long line, List<String> cells, BitSet quoted) {
+    String cell(int index) {
+        return cells.get(index);
+    }
+
     /// How many cells are not empty.
     int filled() {
         return (int) cells.stream().filter(each -> !each.isBlank()).count();

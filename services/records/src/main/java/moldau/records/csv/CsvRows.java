@@ -11,26 +11,29 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.records.input.InputProblems;
+import moldau.records.value.NumberText;
 
 /// Splits text into rows, and skips those that have only empty cells.
 final class CsvRows implements Closeable {
-    private static final int CELL_CHARS_MAX = 4 << 20;
-    private static final int ROW_CHARS_MAX = 8 << 20;
+    /// FastCSV holds a cell with its doubled quotes, and reads ahead of it. A wrong separator makes one cell of a row.
+    private static final int BUFFER_CHARS_MAX = InputLimit.CSV_ROW.max() + (64 << 10);
+    /// FastCSV tells a full buffer from a misplaced quote only by its message.
+    private static final String FULL_BUFFER = "The maximum buffer size";
+    private static final String QUOTING = "a cell with quotes begins and ends with \", and each \" within it is doubled";
     /// Unicode reserves this code, so that no text has it.
     private static final char NO_SEPARATOR = '\uffff';
-    /// As many as Excel has columns.
-    static final int CELLS_MAX = 16_384;
 
     private final Cells cells;
     private final CsvReader<CsvRow> reader;
     private final Iterator<CsvRow> rows;
 
-    /// @param isStrict whether misplaced quotes are an error
+    /// @param isStrict whether the separator is certain, so that misplaced quotes and too long cells are errors
     /// @param keepsReturns whether line breaks within a cell stay as they are, and do not all become LF
     CsvRows(CsvText text, char separator, boolean isStrict, boolean keepsReturns) throws IOException {
-        cells = new Cells(text, keepsReturns);
-        reader = text.open(CsvReader.builder().fieldSeparator(separator).maxBufferSize(CELL_CHARS_MAX)
+        cells = new Cells(text, isStrict, keepsReturns);
+        reader = text.open(CsvReader.builder().fieldSeparator(separator).maxBufferSize(BUFFER_CHARS_MAX)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE).missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .trimWhitespacesAroundQuotes(separator > ' ' && isStrict)
                 .allowExtraCharsAfterClosingQuote(!isStrict).allowUnclosedQuote(!isStrict), cells);
@@ -63,10 +66,17 @@ final class CsvRows implements Closeable {
             return null;
         } catch (CsvParseException e) {
             if (e.getCause() instanceof Failure own) throw own;
-            throw InputProblems.at(cells.line(), "a quote is misplaced or never closed, or a cell is longer than "
-                            + (CELL_CHARS_MAX >> 20) + " million characters")
-                    .hint("in CSV", "a cell with quotes begins and ends with \", and each \" within it is doubled");
+            if (e.getCause() instanceof CsvParseException cause) throw refusal(cause);
+            throw refusal(e);
         }
+    }
+
+    private Failure refusal(CsvParseException cause) {
+        if (!cause.getMessage().startsWith(FULL_BUFFER)) {
+            return InputProblems.at(cells.line(), "a quote is misplaced or never closed").hint("in CSV", QUOTING);
+        }
+        return cells.exceeding(cells.isStrict ? InputLimit.CSV_CELL : InputLimit.CSV_ROW)
+                .hint("if a quote is never closed", QUOTING);
     }
 
     @Override
@@ -76,16 +86,18 @@ final class CsvRows implements Closeable {
 
     private static final class Cells extends AbstractBaseCsvCallbackHandler<CsvRow> {
         private final CsvText source;
+        private final boolean isStrict;
         private final boolean keepsReturns;
         private boolean keepsAllSpaces;
-        private List<String> texts;
+        private List<String> texts = List.of();
         private BitSet quoted;
         private long chars;
         /// See [#keepSpacesUnlessIn]; -1 if spaces are never kept.
         private int neverPadded = -1;
 
-        Cells(CsvText source, boolean keepsReturns) {
+        Cells(CsvText source, boolean isStrict, boolean keepsReturns) {
             this.source = source;
+            this.isStrict = isStrict;
             this.keepsReturns = keepsReturns;
         }
 
@@ -93,9 +105,13 @@ final class CsvRows implements Closeable {
             return getStartingLineNumber();
         }
 
+        Failure exceeding(InputLimit limit) {
+            return limit.failure("line " + line());
+        }
+
         @Override
         protected void handleBegin(long line) {
-            texts = new ArrayList<>();
+            texts = new ArrayList<>(texts.size());
             quoted = new BitSet();
             chars = 0;
         }
@@ -103,22 +119,21 @@ final class CsvRows implements Closeable {
         @Override
         protected void handleField(int index, char[] buffer, int from, int length, boolean isQuoted) {
             chars += length;
-            if (index >= CELLS_MAX) throw InputProblems.at(line(), "the row has more than " + CELLS_MAX + " cells");
-            if (chars > ROW_CHARS_MAX) {
-                throw InputProblems.at(line(),
-                        "the row has more than " + (ROW_CHARS_MAX >> 20) + " million characters");
-            }
+            if (index >= InputLimit.CSV_COLUMNS.max()) throw exceeding(InputLimit.CSV_COLUMNS);
+            if (isStrict && length > InputLimit.CSV_CELL.max()) throw exceeding(InputLimit.CSV_CELL);
+            if (chars > (isStrict ? InputLimit.CSV_ROW.max() : BUFFER_CHARS_MAX)) throw exceeding(InputLimit.CSV_ROW);
             var text = new String(buffer, from, length);
             source.check(line(), text);
             // A line break within a cell is the same whichever system has saved the file.
-            texts.add(keepsReturns ? text : text.replace("\r\n", "\n").replace('\r', '\n'));
-            quoted.set(index, isQuoted);
+            boolean hasReturn = isQuoted && !keepsReturns && text.indexOf('\r') >= 0;
+            texts.add(hasReturn ? text.replace("\r\n", "\n").replace('\r', '\n') : text);
+            if (isQuoted) quoted.set(index);
         }
 
         @Override
         protected CsvRow buildRecord() {
             boolean keepsSpaces = keepsAllSpaces || neverPadded >= 0 && neverPadded < texts.size()
-                    && texts.get(neverPadded).matches("\\d+");
+                    && NumberText.isDigits(texts.get(neverPadded));
             for (int i = 0; i < texts.size() && !keepsSpaces; i++) {
                 if (!quoted.get(i)) texts.set(i, texts.get(i).strip());
             }

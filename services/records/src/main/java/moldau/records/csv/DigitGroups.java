@@ -28,7 +28,8 @@ final class DigitGroups {
     boolean see(String cell) {
         if (isAmount) return false;
         cells++;
-        long digits = cell.chars().filter(Character::isDigit).count();
+        int digits = 0;
+        for (int i = 0; i < cell.length(); i++) if (Character.isDigit(cell.charAt(i))) digits++;
         digitsMin = Math.min(digitsMin, digits);
         digitsMax = Math.max(digitsMax, digits);
         if (digits == cell.length()) return false;

@@ -26,20 +26,35 @@ public final class ExportedCell {
     /// Whether this field survives an export and an import unchanged.
     static boolean keeps(Object field) {
         return switch (field) {
-            case BigDecimal number -> isNumber(number.toPlainString());
+            case BigDecimal number -> keepsNumber(number);
             // Inside a list or an object, NaN is written as a text.
             case Double _ -> false;
-            case String text -> text.codePoints().noneMatch(each -> each == 0 || each == REPLACEMENT
-                    || Character.getType(each) == Character.SURROGATE);
+            case String text -> keepsText(text);
             case List<?> list -> list.stream().allMatch(ExportedCell::keeps);
             case Map<?, ?> map -> keeps(List.copyOf(map.keySet())) && keeps(new ArrayList<>(map.values()));
             case null, default -> true;
         };
     }
 
+    /// The digits of a number are counted, so that it need not be printed.
+    private static boolean keepsNumber(BigDecimal number) {
+        long wholeDigits = number.signum() == 0 ? 1 : (long) number.precision() - number.scale();
+        return wholeDigits <= NumberText.DIGITS_MAX + 1 && number.scale() <= NumberText.DIGITS_MAX;
+    }
+
+    private static boolean keepsText(String text) {
+        for (int at = 0; at < text.length(); ) {
+            int each = text.codePointAt(at);
+            boolean isHalf = each >= Character.MIN_SURROGATE && each <= Character.MAX_SURROGATE;
+            if (each == 0 || each == REPLACEMENT || isHalf) return false;
+            at += Character.charCount(each);
+        }
+        return true;
+    }
+
     /// Whether the cell is a number as an export writes it, or a program that has saved one.
     static boolean isNumber(String cell) {
-        return NumberText.finite(cell) != null;
+        return NumberText.isFinite(cell);
     }
 
     /// Whether the cell is an object or a list.

@@ -20,7 +20,7 @@ final class ExportedColumn {
         hasNumbers |= value instanceof BigDecimal;
         hasBooleans |= value instanceof Boolean;
         hasTexts |= value instanceof String;
-        hasLostQuotes |= !isMarked && value instanceof String && cell.startsWith("0") && cell.matches("\\d+");
+        hasLostQuotes |= !isMarked && value instanceof String && cell.startsWith("0") && NumberText.isDigits(cell);
     }
 
     /// As [ExportedCell#value]. A word such as `inf` is a number in a column of numbers.

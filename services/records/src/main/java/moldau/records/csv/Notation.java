@@ -1,50 +1,84 @@
 package moldau.records.csv;
 
 import java.math.BigDecimal;
-import java.util.regex.Pattern;
 import moldau.records.json.PlainJson;
+import moldau.records.value.NumberText;
 
 /// A way of writing numbers. Digits with a leading zero or plus sign are no number in either, because they are postal
 /// codes and phone numbers.
 enum Notation {
     /// `1,234.5`
-    POINT('.', ","),
+    POINT('.', ','),
     /// `1.234,5`
-    COMMA(',', ".");
+    COMMA(',', '.');
 
     private static final String OTHER_GROUPING = " '’\u00a0\u202f";
+    private static final char MINUS = '−';
+    /// A whole number of more digits is an id.
+    private static final int DIGITS_MAX = 19;
+    private static final int PLACES_MAX = 30;
+    private static final int GROUP_DIGITS = 3;
+    private static final int GROUPS_MAX = 5;
 
     private final char decimal;
-    private final Pattern number;
-    private final Pattern anyNumber;
-    private final Pattern grouping;
+    private final char thousands;
 
-    Notation(char decimal, String thousands) {
-        String group = "[" + thousands + OTHER_GROUPING + "]";
-        String fraction = "[" + decimal + "]\\d{1,30}";
+    Notation(char decimal, char thousands) {
         this.decimal = decimal;
-        this.grouping = Pattern.compile(group);
-        this.anyNumber = Pattern.compile("-?\\d{1,400}(?:[" + decimal + "]\\d{1,400})?(?:[eE][-+]?\\d{1,3})?");
-        // A whole number of more than 19 digits is an id, and an exponent without a sign or a fraction may be one too.
-        this.number = Pattern.compile("[-−]?(?:(?:0|[1-9]\\d{0,18}|[1-9]\\d{0,2}(?:" + group + "\\d{3}){1,5})"
-                + "(?:" + fraction + ")?|" + fraction + "|\\d(?:" + fraction + "[eE][-+]?|[eE][-+])\\d{1,3})");
+        this.thousands = thousands;
     }
 
     static Notation of(char decimal) {
         return decimal == ',' ? COMMA : POINT;
     }
 
+    /// Whether the cell is a number such as `-12`, `1,234.5`, `.5`, `1.5e3` or `2e-05`.
     boolean accepts(String cell) {
-        return number.matcher(cell).matches();
+        int start = cell.startsWith("-") || !cell.isEmpty() && cell.charAt(0) == MINUS ? 1 : 0;
+        int digits = NumberText.digitsAt(cell, start);
+        boolean beginsWithZero = digits > 0 && cell.charAt(start) == '0';
+        if (digits > DIGITS_MAX || digits > 1 && beginsWithZero) return false;
+        boolean mayHaveGroups = digits > 0 && digits <= GROUP_DIGITS && !beginsWithZero;
+        int wholeEnd = mayHaveGroups ? groupsEnd(cell, start + digits) : start + digits;
+        int end = NumberText.fractionEnd(cell, wholeEnd, decimal, PLACES_MAX);
+        if (end == cell.length()) return end > start;
+        if (wholeEnd != start + 1 || !NumberText.endsWithExponentAt(cell, end)) return false;
+        // An exponent without a sign or a fraction may be an id.
+        return end > wholeEnd || NumberText.digitsAt(cell, end + 1) == 0;
+    }
+
+    private int groupsEnd(String cell, int start) {
+        int end = start;
+        for (int groups = 0; groups < GROUPS_MAX; groups++) {
+            if (end == cell.length() || !isGrouping(cell.charAt(end))) break;
+            if (NumberText.digitsAt(cell, end + 1) != GROUP_DIGITS) break;
+            end += 1 + GROUP_DIGITS;
+        }
+        return end;
+    }
+
+    private boolean isGrouping(char each) {
+        return each == thousands || each != decimal && OTHER_GROUPING.indexOf(each) >= 0;
     }
 
     /// Whether it is a number without separators of thousands, for a column that is known to hold numbers.
     boolean acceptsAnyLength(String cell) {
-        return anyNumber.matcher(cell).matches();
+        int start = cell.startsWith("-") ? 1 : 0;
+        int digits = NumberText.digitsAt(cell, start);
+        if (digits == 0 || digits > NumberText.DIGITS_MAX) return false;
+        int end = NumberText.fractionEnd(cell, start + digits, decimal, NumberText.DIGITS_MAX);
+        return end == cell.length() || NumberText.endsWithExponentAt(cell, end);
     }
 
     /// Parses a cell that is a valid number in this notation.
     BigDecimal parse(String cell) {
-        return PlainJson.number(grouping.matcher(cell).replaceAll("").replace(decimal, '.').replace('−', '-'));
+        var plain = new char[cell.length()];
+        int length = 0;
+        for (int i = 0; i < cell.length(); i++) {
+            char each = cell.charAt(i);
+            if (each >= '0' && each <= '9') plain[length++] = each;
+            else if (!isGrouping(each)) plain[length++] = each == decimal ? '.' : each == MINUS ? '-' : each;
+        }
+        return PlainJson.number(new String(plain, 0, length));
     }
 }

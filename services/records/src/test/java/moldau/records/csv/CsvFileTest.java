@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.records.input.InputTimes;
 import moldau.records.json.PlainJson;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,7 @@ class CsvFileTest {
         CsvFile file = CsvFile.open(path, options(List.of(options)), Map.of(), notices::add);
         var values = new ArrayList<String>();
         if (file == null) return values;
-        file.forEach(it -> values.add(it.plainValue() == null ? null : new String(it.plainValue(), UTF_8)));
+        file.forEach(false, it -> values.add(it.plainValue() == null ? null : new String(it.plainValue(), UTF_8)));
         return values;
     }
 
@@ -148,8 +149,23 @@ class CsvFileTest {
     void aRowThatIsTooWideIsNotBlamedOnAQuote() throws IOException {
         String names = IntStream.range(0, 16_385).mapToObj(i -> "c" + i).collect(Collectors.joining(","));
 
-        assertRefused("line 1: the row has more than 16384 cells", names + "\n");
-        assertRefused("line 3: the row has more than 16384 cells", "a,b\n1,2\n" + names + "\n");
+        assertRefused(InputLimit.CSV_COLUMNS.refusal("line 1"), names + "\n");
+        assertRefused(InputLimit.CSV_COLUMNS.refusal("line 3"), "a,b\n1,2\n" + names + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",", "\t"})
+    void aCellAndARowMayReachTheirLimitsAndAreRefusedForThem(String separator) throws IOException {
+        String cell = "x".repeat(InputLimit.CSV_CELL.max());
+        String header = "a,b,c\n".replace(",", separator);
+        String fullRow = cell + separator + cell + separator;
+
+        assertEquals(1, read(header + fullRow + "\n").size());
+        assertEquals(1, read(fullRow + "\n", "--columns", "a,b,c").size());
+        assertRefused(InputLimit.CSV_ROW.refusal("line 2"), header + fullRow + "x\n");
+        assertRefused(InputLimit.CSV_CELL.refusal("line 2"), header + "x" + cell + separator + separator);
+        assertRefused(InputLimit.CSV_CELL.refusal("line 2"), header + cell.repeat(3) + separator + separator);
+        assertRefused("if a quote is never closed", header + '"' + cell.repeat(3));
     }
 
     @Test

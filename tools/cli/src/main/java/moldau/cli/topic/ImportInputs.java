@@ -130,8 +130,9 @@ final class ImportInputs {
     private Input asCsv(String name) throws IOException {
         CsvFile file = CsvFile.open(asText(name), csv, schemaFields(), files.notices(name));
         if (file == null) return null;
+        boolean isEncoded = lines.encodings().value() != null;
         return new Opened(name, file.reading(),
-                taker -> file.forEach(row -> taker.accept(lines.completed(row), row.line())));
+                taker -> file.forEach(isEncoded, row -> taker.accept(lines.completed(row), row.line())));
     }
 
     private Input asJson(String name) throws IOException {
