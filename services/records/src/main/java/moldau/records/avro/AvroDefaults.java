@@ -41,7 +41,8 @@ final class AvroDefaults {
     /// The value is read as a field, because whole values of bytes have no length.
     private static Object ofJson(Schema schema, String json) {
         Schema record = Schema.createRecord("Default", null, null, false, List.of(new Schema.Field("value", schema)));
-        var bytes = ByteBuffer.wrap(AvroWriting.writeDefault(schema, PlainJson.read(json)));
-        return ((Map<?, ?>) AvroReading.tree(record, bytes, JsonSpelling.STORED, MemoryMeter.UNLIMITED)).get("value");
+        AvroNode node = AvroNode.of(record);
+        var bytes = ByteBuffer.wrap(AvroWriting.writeDefault(node.fields()[0].node, PlainJson.read(json)));
+        return ((Map<?, ?>) AvroReading.tree(node, bytes, JsonSpelling.STORED, MemoryMeter.UNLIMITED)).get("value");
     }
 }

@@ -6,8 +6,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
 import moldau.records.format.DecodingLimits;
 import moldau.records.format.JsonSpelling;
 import moldau.records.format.NamedBranch;
@@ -39,7 +37,7 @@ final class AvroReading {
     private final MemoryMeter meter;
     private ValueSink sink;
     private int values;
-    private int comparisons;
+    private long comparisons;
     /// The characters of the field names and symbols decoded so far. They come from the schema, so the record's size
     /// does not bound them.
     private long chars;
@@ -52,14 +50,14 @@ final class AvroReading {
                 null);
     }
 
-    static void read(Schema schema, ByteBuffer payload, JsonSpelling spelling, ValueSink sink, MemoryMeter meter) {
+    static void read(AvroNode node, ByteBuffer payload, JsonSpelling spelling, ValueSink sink, MemoryMeter meter) {
         meter.need((long) payload.remaining() * DecodingLimits.CHAR_BYTES);
         var reading = new AvroReading(payload, spelling, meter);
         reading.sink = sink;
         try {
             // Confluent's serializers write a value that consists only of bytes as it is, without Avro's length.
-            if (schema.getType() == Schema.Type.BYTES) reading.binary(schema, reading.bytes(payload.remaining()));
-            else reading.value(schema, 0);
+            if (node.type == Schema.Type.BYTES) reading.binary(node.schema, reading.bytes(payload.remaining()));
+            else reading.value(node, 0);
             if (!reading.in.isEnd()) throw new IllegalArgumentException(
                     "the data has extra bytes after the end of the value");
         } catch (EOFException e) {
@@ -70,9 +68,9 @@ final class AvroReading {
     }
 
     /// Returns a value as [ParsedSchema#decode] does.
-    static Object tree(Schema schema, ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+    static Object tree(AvroNode node, ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
         var tree = new ValueTree(true);
-        read(schema, payload, spelling, tree, meter);
+        read(node, payload, spelling, tree, meter);
         return ValueTree.spelled(tree.value());
     }
 
@@ -82,55 +80,55 @@ final class AvroReading {
                 "the data has more than " + VALUES_MAX + " values");
     }
 
-    private void value(Schema schema, int depth) throws IOException {
+    private void value(AvroNode node, int depth) throws IOException {
         count(depth);
-        meter.need(2 * PlainJson.VALUE_BYTES + (isContainer(schema) ? PlainJson.CONTAINER_BYTES : 0));
-        switch (schema.getType()) {
+        meter.need(2 * PlainJson.VALUE_BYTES + (isContainer(node) ? PlainJson.CONTAINER_BYTES : 0));
+        switch (node.type) {
             case NULL -> sink.nothing();
             case BOOLEAN -> sink.bool(in.readBoolean());
-            case INT -> AvroTime.push(isStandard ? null : schema.getLogicalType(), in.readInt(), sink);
-            case LONG -> AvroTime.push(isStandard ? null : schema.getLogicalType(), in.readLong(), sink);
+            case INT -> (isStandard ? AvroTime.NONE : node.time).push(in.readInt(), sink);
+            case LONG -> (isStandard ? AvroTime.NONE : node.time).push(in.readLong(), sink);
             case FLOAT -> sink.real(in.readFloat());
             case DOUBLE -> sink.real(in.readDouble());
             case STRING -> sink.text(string());
-            case BYTES -> binary(schema, bytes(in.readLong()));
-            case FIXED -> binary(schema, bytes(schema.getFixedSize()));
-            case ENUM -> sink.text(counted(symbol(schema)));
-            case UNION -> union(schema, depth + 1);
+            case BYTES -> binary(node.schema, bytes(in.readLong()));
+            case FIXED -> binary(node.schema, bytes(node.schema.getFixedSize()));
+            case ENUM -> sink.text(counted(symbol(node.schema)));
+            case UNION -> union(node, depth + 1);
             case ARRAY -> {
                 sink.beginList();
-                elements(schema.getElementType(), true, depth + 1);
+                elements(node.element(), true, depth + 1);
                 sink.endList();
             }
             case MAP -> {
                 sink.beginObject(null);
-                entries(schema.getValueType(), true, depth + 1);
+                entries(node.element(), true, depth + 1);
                 sink.endObject();
             }
-            case RECORD -> record(schema, depth + 1);
+            case RECORD -> record(node, depth + 1);
         }
     }
 
-    private void record(Schema schema, int depth) throws IOException {
-        sink.beginObject(schema.getFullName());
-        for (Schema.Field each : schema.getFields()) {
-            boolean isWanted = sink.field(each.name());
-            if (isWanted) counted(each.name());
-            part(each.schema(), isWanted, depth);
+    private void record(AvroNode node, int depth) throws IOException {
+        sink.beginObject(node.schema.getFullName());
+        for (AvroNode.Field each : node.fields()) {
+            boolean isWanted = sink.field(each.name);
+            if (isWanted) counted(each.name);
+            part(each.node, isWanted, depth);
         }
         sink.endObject();
     }
 
-    private void part(Schema schema, boolean isWanted, int depth) throws IOException {
-        if (isWanted) value(schema, depth);
-        else skip(schema, depth);
+    private void part(AvroNode node, boolean isWanted, int depth) throws IOException {
+        if (isWanted) value(node, depth);
+        else skip(node, depth);
     }
 
     /// Checks a value as [#value] does, without the sink. The sizes with which a writer may announce the blocks of an
     /// array are not used, because a jump would hide corrupt elements.
-    private void skip(Schema schema, int depth) throws IOException {
+    private void skip(AvroNode node, int depth) throws IOException {
         count(depth);
-        switch (schema.getType()) {
+        switch (node.type) {
             case NULL -> { }
             case BOOLEAN -> in.readBoolean();
             case INT -> in.readInt();
@@ -138,61 +136,52 @@ final class AvroReading {
             case FLOAT -> in.readFloat();
             case DOUBLE -> in.readDouble();
             case STRING, BYTES -> in.skipFixed(checked(in.readLong()));
-            case FIXED -> in.skipFixed(checked(schema.getFixedSize()));
-            case ENUM -> symbol(schema);
-            case UNION -> skip(schema.getTypes().get(index(schema.getTypes().size())), depth + 1);
-            case ARRAY -> elements(schema.getElementType(), false, depth + 1);
-            case MAP -> entries(schema.getValueType(), false, depth + 1);
+            case FIXED -> in.skipFixed(checked(node.schema.getFixedSize()));
+            case ENUM -> symbol(node.schema);
+            case UNION -> skip(node.branches()[index(node.branches().length)], depth + 1);
+            case ARRAY -> elements(node.element(), false, depth + 1);
+            case MAP -> entries(node.element(), false, depth + 1);
             case RECORD -> {
-                for (Schema.Field each : schema.getFields()) skip(each.schema(), depth + 1);
+                for (AvroNode.Field each : node.fields()) skip(each.node, depth + 1);
             }
         }
     }
 
-    private static boolean isContainer(Schema schema) {
-        Schema.Type type = schema.getType();
-        return type == Schema.Type.RECORD || type == Schema.Type.MAP || type == Schema.Type.ARRAY;
+    private static boolean isContainer(AvroNode node) {
+        return node.type == Schema.Type.RECORD || node.type == Schema.Type.MAP || node.type == Schema.Type.ARRAY;
     }
 
-    private void union(Schema union, int depth) throws IOException {
-        Schema branch = union.getTypes().get(index(union.getTypes().size()));
+    private void union(AvroNode node, int depth) throws IOException {
+        int index = index(node.branches().length);
+        AvroNode branch = node.branches()[index];
         // Confluent's deserializer returns the value of an outermost union without its branch.
-        if (!sink.namesBranches() || branch.isNullable() || (isStandard ? depth == 1 : isUnmistakable(union, branch))) {
+        Boolean isUnnamed = !sink.namesBranches() || branch.isNullable ? Boolean.TRUE
+                : isStandard ? Boolean.valueOf(depth == 1) : node.union().alwaysTells(index);
+        if (isUnnamed == null) {
+            doubtfulBranch(node, index, depth);
+        } else if (isUnnamed) {
             value(branch, depth);
-            return;
+        } else {
+            sink.beginBranch(counted(branch.schema.getFullName()));
+            value(branch, depth);
+            sink.endBranch();
         }
+    }
+
+    /// Reads a branch of which only the value shows whether it needs its name.
+    private void doubtfulBranch(AvroNode node, int index, int depth) throws IOException {
+        AvroNode branch = node.branches()[index];
         ValueSink target = sink;
         var tree = new ValueTree(true);
         sink = tree;
         value(branch, depth);
         sink = target;
         Object value = tree.value();
-        boolean isNamed = isStandard
-                || !tellsItsBranch(union, branch, isContainer(branch) ? value : ValueTree.spelled(value));
-        ValueTree.push(isNamed ? new NamedBranch(counted(branch.getFullName()), value) : value, sink);
-    }
-
-    /// An optional value has no other branch, but an object with one field may look like the name of one.
-    private static boolean isUnmistakable(Schema union, Schema branch) {
-        boolean mayHaveOneField = branch.getType() == Schema.Type.MAP
-                || branch.getType() == Schema.Type.RECORD && branch.getFields().size() == 1;
-        return union.getTypes().size() == 2 && union.isNullable() && !mayHaveOneField;
-    }
-
-    private boolean tellsItsBranch(Schema union, Schema branch, Object value) {
-        if (value == null || value instanceof List || value instanceof Boolean) return true;
-        if (value instanceof Map<?, ?> fields && AvroWriting.namedBranch(union, fields) != null) return false;
-        boolean isEarlier = true;
-        for (Schema other : union.getTypes()) {
-            if (other == branch) isEarlier = false;
-            if (other == branch || other.getType() == Schema.Type.NULL) continue;
-            // Bound the work, because each value is compared with every branch, and a union may have thousands.
-            if (++comparisons > COMPARISONS_MAX) return false;
-            // Records that look alike are all named, also the first, so that a reader sees which event it has.
-            boolean areRecords = branch.getType() == Schema.Type.RECORD && other.getType() == Schema.Type.RECORD;
-            if ((isEarlier || areRecords) && AvroWriting.mayTake(other, value)) return false;
-        }
-        return true;
+        Object spelled = isContainer(branch) ? value : ValueTree.spelled(value);
+        // Bound the work, because a union may have thousands of branches that take the same texts.
+        comparisons += node.union().comparisons(spelled) - 1;
+        boolean isNamed = comparisons > COMPARISONS_MAX || !node.union().tells(index, spelled);
+        ValueTree.push(isNamed ? new NamedBranch(counted(branch.schema.getFullName()), value) : value, sink);
     }
 
     private String counted(String name) {
@@ -201,13 +190,13 @@ final class AvroReading {
         return name;
     }
 
-    private void elements(Schema element, boolean isWanted, int depth) throws IOException {
+    private void elements(AvroNode element, boolean isWanted, int depth) throws IOException {
         for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
             for (long i = 0; i < count; i++) part(element, isWanted, depth);
         }
     }
 
-    private void entries(Schema value, boolean isWanted, int depth) throws IOException {
+    private void entries(AvroNode value, boolean isWanted, int depth) throws IOException {
         for (long count = in.readMapStart(); count > 0; count = in.mapNext()) {
             for (long i = 0; i < count; i++) {
                 String key = string();

@@ -28,12 +28,14 @@ public final class AvroSchema implements ParsedSchema {
     private final String source;
     private final SequencedMap<String, String> references;
     private final Schema schema;
+    private final AvroNode root;
     private final String whole;
 
     private AvroSchema(String source, SequencedMap<String, String> references) {
         this.source = source;
         this.references = references;
         this.schema = read(NameValidator.NO_VALIDATION);
+        this.root = AvroNode.of(schema);
         this.whole = schema.toString();
     }
 
@@ -154,17 +156,16 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public void read(ByteBuffer payload, ValueSink sink, MemoryMeter meter) {
-        AvroReading.read(schema, payload, JsonSpelling.PLAIN, sink, meter);
+        AvroReading.read(root, payload, JsonSpelling.PLAIN, sink, meter);
     }
 
     @Override
     public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
-        return AvroReading.tree(schema, payload, spelling, meter);
+        return AvroReading.tree(root, payload, spelling, meter);
     }
 
     @Override
     public byte[] encode(Object value, String message, JsonSpelling spelling) {
-        return schema.getType() == Schema.Type.BYTES ? AvroWriting.withoutLength(schema, value, spelling)
-                : AvroWriting.write(schema, value, spelling);
+        return AvroWriting.write(root, value, spelling);
     }
 }

@@ -1,6 +1,5 @@
 package moldau.records.avro;
 
-import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,58 +11,64 @@ import moldau.records.format.TimeValue;
 import moldau.records.format.ValueSink;
 import org.apache.avro.LogicalType;
 
-/// Avro's logical types of dates and times, as ISO 8601 spells them.
-final class AvroTime {
+/// One of Avro's logical types of dates and times, as ISO 8601 spells it.
+///
+/// @param kind null for a number that is no time
+/// @param unitNanos of a timestamp or a time of day
+record AvroTime(TimeValue.Kind kind, long unitNanos) {
+    static final AvroTime NONE = new AvroTime(null, 1);
+
     private static final long NANOS = 1_000_000_000;
 
-    private AvroTime() {}
+    /// @param type null for none
+    static AvroTime of(LogicalType type) {
+        String name = type == null ? "" : type.getName();
+        long unitNanos = name.endsWith("-millis") ? 1_000_000 : name.endsWith("-micros") ? 1_000 : 1;
+        if (name.equals("date")) return new AvroTime(TimeValue.Kind.DATE, unitNanos);
+        if (name.startsWith("time-")) return new AvroTime(TimeValue.Kind.TIME_OF_DAY, unitNanos);
+        if (name.startsWith("local-timestamp-")) return new AvroTime(TimeValue.Kind.LOCAL_DATE_TIME, unitNanos);
+        return name.startsWith("timestamp-") ? new AvroTime(TimeValue.Kind.INSTANT, unitNanos) : NONE;
+    }
+
+    /// The digits of a second's fraction.
+    int digits() {
+        return unitNanos == 1_000_000 ? 3 : unitNanos == 1_000 ? 6 : 9;
+    }
 
     /// Gives a sink the time that a number counts, or the number itself if it is no time.
-    ///
-    /// @param type null for none
-    static void push(LogicalType type, long number, ValueSink sink) {
-        String name = type == null ? "" : type.getName();
-        boolean isOfDay = name.startsWith("time-");
-        if (name.equals("date")) {
-            sink.time(TimeValue.Kind.DATE, number * TimeValue.DAY_SECONDS, 0);
-        } else if (isOfDay ? number >= 0 && number < TimeValue.DAY_SECONDS * NANOS / unit(name)
-                : name.contains("timestamp-")) {
-            long perSecond = NANOS / unit(name);
-            TimeValue.Kind kind = isOfDay ? TimeValue.Kind.TIME_OF_DAY
-                    : name.startsWith("local-") ? TimeValue.Kind.LOCAL_DATE_TIME : TimeValue.Kind.INSTANT;
-            sink.time(kind, Math.floorDiv(number, perSecond), (int) (Math.floorMod(number, perSecond) * unit(name)));
-        } else {
+    void push(long number, ValueSink sink) {
+        if (kind == null || kind == TimeValue.Kind.TIME_OF_DAY
+                && (number < 0 || number >= TimeValue.DAY_SECONDS * NANOS / unitNanos)) {
             sink.integer(number);
+        } else if (kind == TimeValue.Kind.DATE) {
+            sink.time(kind, number * TimeValue.DAY_SECONDS, 0);
+        } else {
+            long perSecond = NANOS / unitNanos;
+            sink.time(kind, Math.floorDiv(number, perSecond), (int) (Math.floorMod(number, perSecond) * unitNanos));
         }
     }
 
-    /// @param type null for none
     /// @return null if the text is no such time, or is finer than the type
-    static Long number(LogicalType type, String text) {
-        String name = type == null ? "" : type.getName();
+    Long number(String text) {
+        if (kind == null) return null;
         try {
-            if (name.equals("date")) return LocalDate.parse(text).toEpochDay();
-            if (name.startsWith("time-")) return units(0, LocalTime.parse(text).toNanoOfDay(), unit(name));
-            if (!name.contains("timestamp-")) return null;
+            if (kind == TimeValue.Kind.DATE) return LocalDate.parse(text).toEpochDay();
+            if (kind == TimeValue.Kind.TIME_OF_DAY) return units(0, LocalTime.parse(text).toNanoOfDay());
             // Databases and spreadsheets put a space before the time of day.
-            Instant at = name.startsWith("local-")
+            Instant at = kind == TimeValue.Kind.LOCAL_DATE_TIME
                     ? LocalDateTime.parse(text.replace(' ', 'T')).toInstant(ZoneOffset.UTC)
                     : TimeText.parseWithOffset(text);
-            return at == null ? null : units(at.getEpochSecond(), at.getNano(), unit(name));
+            return at == null ? null : units(at.getEpochSecond(), at.getNano());
         } catch (DateTimeException | ArithmeticException e) {
             return null;
         }
     }
 
-    private static Long units(long seconds, long nanos, long unit) {
-        if (nanos % unit != 0) return null;
-        // Use BigInteger, because for the earliest times the product overflows a long before the fraction is added.
-        return BigInteger.valueOf(seconds).multiply(BigInteger.valueOf(NANOS / unit))
-                .add(BigInteger.valueOf(nanos / unit)).longValueExact();
-    }
-
-    /// Returns the unit of a logical time type in nanoseconds.
-    private static long unit(String name) {
-        return name.endsWith("-millis") ? 1_000_000 : name.endsWith("-micros") ? 1_000 : 1;
+    private Long units(long seconds, long nanos) {
+        if (nanos % unitNanos != 0) return null;
+        // For the earliest times the product would overflow before the fraction is added, so a second moves into that.
+        long moved = seconds < 0 ? 1 : 0;
+        return Math.addExact(Math.multiplyExact(seconds + moved, NANOS / unitNanos),
+                (nanos - moved * NANOS) / unitNanos);
     }
 }

@@ -108,11 +108,8 @@ final class AvroTypes {
     }
 
     private static DataType timeOr(Simple number, Schema schema) {
-        String name = schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
-        int digits = name.endsWith("-millis") ? 3 : name.endsWith("-micros") ? 6 : 9;
-        if (name.equals("date")) return Simple.DATE;
-        if (name.startsWith("time-")) return new Time(TimeValue.Kind.TIME_OF_DAY, digits);
-        if (name.startsWith("local-timestamp-")) return new Time(TimeValue.Kind.LOCAL_DATE_TIME, digits);
-        return name.startsWith("timestamp-") ? new Time(TimeValue.Kind.INSTANT, digits) : number;
+        AvroTime time = AvroTime.of(schema.getLogicalType());
+        if (time.kind() == null) return number;
+        return time.kind() == TimeValue.Kind.DATE ? Simple.DATE : new Time(time.kind(), time.digits());
     }
 }

@@ -1,5 +1,6 @@
 package moldau.records.format;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -108,15 +109,73 @@ public sealed interface DataType {
     }
 
     /// A value of one of several types. Null is not among them, because any value may be missing.
-    record OneOf(List<DataType> branches) implements DataType {
+    final class OneOf implements DataType {
+        private final List<DataType> branches;
+        /// Null until it is needed, because a record among the branches may not have its fields yet.
+        private volatile Parts parts;
+
+        /// What the branches say together, so that a value does not pay for each of them.
+        ///
+        /// @param others the type of the fields that no record declares
+        private record Parts(Map<String, DataType> fields, DataType others, DataType element, List<DataType> rest) {}
+
+        private OneOf(List<DataType> branches) {
+            this.branches = branches;
+        }
+
+        private Parts parts() {
+            if (parts != null) return parts;
+            var declared = new HashMap<String, List<DataType>>();
+            var ofMaps = new ArrayList<DataType>();
+            for (DataType each : branches) {
+                if (each.spelled() instanceof Fields record) {
+                    record.types.forEach(
+                            (name, type) -> declared.computeIfAbsent(name, _ -> new ArrayList<>(ofMaps)).add(type));
+                } else if (each instanceof MapOf map) {
+                    ofMaps.add(map.element());
+                    declared.values().forEach(types -> types.add(map.element()));
+                }
+            }
+            var fields = new HashMap<String, DataType>();
+            declared.forEach((name, types) -> fields.put(name, oneOf(types)));
+            parts = new Parts(fields, oneOf(ofMaps), oneOf(branches.stream().map(DataType::element).toList()),
+                    branches.stream().filter(each -> !(each instanceof Fields)).toList());
+            return parts;
+        }
+
+        @Override
+        public List<DataType> branches() {
+            return branches;
+        }
+
+        @Override
+        public List<DataType> withoutRecords() {
+            return parts().rest;
+        }
+
         @Override
         public DataType field(String name) {
-            return oneOf(branches.stream().map(each -> each.field(name)).toList());
+            return parts().fields.getOrDefault(name, parts().others);
         }
 
         @Override
         public DataType element() {
-            return oneOf(branches.stream().map(DataType::element).toList());
+            return parts().element;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof OneOf union && branches.equals(union.branches);
+        }
+
+        @Override
+        public int hashCode() {
+            return branches.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return "OneOf" + branches;
         }
 
         @Override
@@ -222,6 +281,11 @@ public sealed interface DataType {
     /// The types that a value may have. None of them is a [OneOf].
     default List<DataType> branches() {
         return List.of(this);
+    }
+
+    /// At least those of the [#branches] that are no records. A union may have thousands of records.
+    default List<DataType> withoutRecords() {
+        return branches();
     }
 
     /// Returns the logical type that all values have, or null if they mean what they show.

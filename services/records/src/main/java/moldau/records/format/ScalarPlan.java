@@ -115,7 +115,7 @@ final class ScalarPlan {
     /// A value that a branch holds as it is does not belong to another.
     private Object inUnion(Object stored, DataType.OneOf union) {
         Object meant = stored;
-        for (DataType each : union.branches()) {
+        for (DataType each : union.withoutRecords()) {
             boolean holds = stored instanceof String ? each == Simple.TEXT : stored instanceof byte[]
                     ? each == Simple.BYTES : each.logical() == null && each.isNumber();
             if (holds) return stored;

@@ -1,33 +1,30 @@
 package moldau.records.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.JsonFormat;
+import com.google.protobuf.util.Timestamps;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.time.Instant;
 import moldau.base.Printable;
 import moldau.records.format.DecodingLimits;
 import moldau.records.format.JsonSpelling;
+import moldau.records.format.TimeText;
 import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 
-/// Protobuf's standard JSON mapping, with corrections for the cases in which the library would silently change a value.
+/// What is left to Protobuf's library for JSON: the spellings that Connect and Confluent's REST protocol fix, and
+/// Google's own messages such as `Any` and `Struct`.
 final class ProtoJson {
     /// The estimated memory of one parsed nested message.
     private static final int MESSAGE_BYTES = 160;
     /// The estimated memory per payload byte of a parsed message with long fields.
     private static final int BYTES_PER_BYTE = 8;
     private static final int SHORT_LENGTH_MAX = 8;
-    private static final BigDecimal BELOW_ANY_DOUBLE = new BigDecimal("-1e-400");
 
     private ProtoJson() {}
 
@@ -62,84 +59,30 @@ final class ProtoJson {
         }
     }
 
-    /// Rejects fields with the wrong wire type. The library treats them as unknown fields, and would show their
-    /// defaults.
-    static void checkTypes(Message message) {
-        for (int number : message.getUnknownFields().asMap().keySet()) {
-            FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(number);
-            // In proto2, an unknown enum value also becomes an unknown field. That is valid, and it is shown as
-            // missing.
-            if (field == null || field.legacyEnumFieldTreatedAsClosed()) continue;
-            throw new IllegalArgumentException(field.getFullName() + " is not a valid " + ProtoNormalForm.type(field));
+    /// Parses a message for the library's printer, after [ProtoFields#check] has passed it.
+    static Message parsed(Descriptor type, ProtoFields.Unread message) throws IOException {
+        DynamicMessage.Builder whole = DynamicMessage.newBuilder(type);
+        for (ProtoFields.Unread each : message.parts()) {
+            whole.mergeFrom(each.bytes(), each.start(), each.end() - each.start());
         }
-        for (Object value : message.getAllFields().values()) {
-            for (Object each : value instanceof List<?> list ? list : List.of(value)) {
-                if (each instanceof Message below) checkTypes(below);
-            }
-        }
+        return whole.buildPartial();
     }
 
-    static Message write(Descriptor type, Object value, JsonFormat.TypeRegistry types) throws IOException {
-        // Only the whole message shows whether a required field is missing.
-        return ProtoParts.write(type, value, (part, json) -> parse(part, json, types)).toBuilder().build();
+    /// Converts one of Google's own messages.
+    static Message write(Descriptor wellKnown, Object value, JsonFormat.TypeRegistry types) throws IOException {
+        if (ProtoParts.ofBytes(wellKnown, value) instanceof Message whole) return whole;
+        DynamicMessage.Builder message = DynamicMessage.newBuilder(wellKnown);
+        JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(value), message);
+        return message.build();
     }
 
-    private static Message parse(Descriptor type, Object value, JsonFormat.TypeRegistry types) throws IOException {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
-        checkValues(type, value);
-        JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(signed(type, value)), message);
-        return message.buildPartial();
-    }
-
-    /// Replaces each double `-0.0` with a negative number that underflows. The library would drop the sign of the
-    /// former, but keeps that of the latter.
-    private static Object signed(Descriptor type, Object value) {
-        if (type.getFullName().equals("google.protobuf.DoubleValue")) return signed(type.getFields().getFirst(), value);
-        if (!(value instanceof Map<?, ?> given) || ProtoTypes.isWellKnown(type)) return value;
-        var fields = new LinkedHashMap<Object, Object>(given);
-        for (FieldDescriptor field : type.getFields()) {
-            fields.computeIfPresent(fields.containsKey(field.getName()) ? field.getName() : field.getJsonName(),
-                    (_, each) -> signed(field, each));
+    /// The library would turn the 30th of February into a day in March.
+    static Timestamp timestamp(String text) {
+        Instant time = TimeText.parseWithOffset(text);
+        if (time != null && Timestamps.isValid(time.getEpochSecond(), time.getNano())) {
+            return Timestamp.newBuilder().setSeconds(time.getEpochSecond()).setNanos(time.getNano()).build();
         }
-        return fields;
-    }
-
-    private static Object signed(FieldDescriptor field, Object value) {
-        if (field.isMapField() && value instanceof Map<?, ?> given) {
-            var entries = new LinkedHashMap<Object, Object>(given);
-            FieldDescriptor held = field.getMessageType().findFieldByNumber(2);
-            if (held != null) entries.replaceAll((_, each) -> signed(held, each));
-            return entries;
-        }
-        if (value instanceof List<?> list) return list.stream().map(each -> signed(field, each)).toList();
-        if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) return signed(field.getMessageType(), value);
-        boolean isNegativeZero = value instanceof BigDecimal number && Double.compare(number.doubleValue(), -0.0) == 0;
-        return isNegativeZero && field.getType() == FieldDescriptor.Type.DOUBLE ? BELOW_ANY_DOUBLE : value;
-    }
-
-    /// The library would turn the 30th of February into a day in March, and NaN in a string field into a word.
-    private static void checkValues(Descriptor type, Object value) {
-        if (type.getFullName().equals("google.protobuf.Timestamp") && value instanceof String text) {
-            try {
-                OffsetDateTime.parse(text);
-            } catch (DateTimeException e) {
-                throw new IllegalArgumentException(
-                        Printable.of(text) + " is not a timestamp such as 2026-01-31T12:00:00Z", e);
-            }
-        }
-        if (!(value instanceof Map<?, ?> fields) || ProtoTypes.isWellKnown(type)) return;
-        for (FieldDescriptor field : type.getFields()) {
-            Object given = fields.get(fields.containsKey(field.getName()) ? field.getName() : field.getJsonName());
-            FieldDescriptor held = field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
-            if (given == null || held == null) continue;
-            if (held.getJavaType() == FieldDescriptor.JavaType.STRING && PlainJson.hasNotFinite(given)) {
-                throw new IllegalArgumentException(field.getName() + " must be a string, not NaN or an infinity");
-            }
-            if (held.getJavaType() != FieldDescriptor.JavaType.MESSAGE) continue;
-            Iterable<?> all = field.isMapField() && given instanceof Map<?, ?> map ? map.values()
-                    : given instanceof List<?> list ? list : List.of(given);
-            for (Object each : all) checkValues(held.getMessageType(), each);
-        }
+        throw new IllegalArgumentException(Printable.of(text) + " is not a timestamp such as 2026-01-31T12:00:00Z");
     }
 
     /// Limits the size and depth of the printed JSON. Even an empty message prints all its fields, and the library's

@@ -33,11 +33,6 @@ final class ProtoParts {
         Object json(Message message) throws IOException;
     }
 
-    @FunctionalInterface
-    interface Parsing {
-        Message message(Descriptor type, Object json) throws IOException;
-    }
-
     private ProtoParts() {}
 
     static Object read(Message message, JsonSpelling spelling, Printing library) throws IOException {
@@ -91,51 +86,18 @@ final class ProtoParts {
         return field.isMapField() ? map : list;
     }
 
-    static Message write(Descriptor type, Object json, Parsing library) throws IOException {
-        if (!(json instanceof Map<?, ?> given) || !hasBytes(json)) return library.message(type, json);
-        if (ProtoTypes.isWellKnown(type)) return writeWellKnown(type, given, library);
-        var rest = new LinkedHashMap<Object, Object>(given);
-        DynamicMessage.Builder parts = DynamicMessage.newBuilder(type);
-        for (FieldDescriptor each : type.getFields()) {
-            String name = given.containsKey(each.getName()) ? each.getName() : each.getJsonName();
-            if (!holdsMessages(each) || !hasBytes(given.get(name))) continue;
-            if (!each.isRepeated()) {
-                parts.setField(each, write(each.getMessageType(), rest.remove(name), library));
-                continue;
-            }
-            for (Object element : elements(each, rest.remove(name))) {
-                parts.addRepeatedField(each, write(each.getMessageType(), element, library));
-            }
-        }
-        return parts.mergeFrom(library.message(type, rest)).buildPartial();
-    }
-
-    private static List<?> elements(FieldDescriptor field, Object json) {
-        if (field.isMapField() && json instanceof Map<?, ?> map) {
-            return map.entrySet().stream().map(it -> PlainJson.object("key", it.getKey(), "value", it.getValue()))
-                    .toList();
-        }
-        if (!field.isMapField() && json instanceof List<?> list) return list;
-        throw new IllegalArgumentException(field.getName() + " must be " + (field.isMapField() ? "a map" : "a list"));
-    }
-
-    private static Message writeWellKnown(Descriptor type, Map<?, ?> json, Parsing library) throws IOException {
+    /// Returns one of Google's own messages that is given as its bytes; null if it is given in another way.
+    static Message ofBytes(Descriptor type, Object value) throws IOException {
         // A `Struct` or a `Value` may have a field of any name.
         boolean isFreeForm = type.getName().equals("Struct") || type.getName().equals("Value");
-        if (isFreeForm || !(json.get(BYTES) instanceof String text)
+        if (isFreeForm || !(value instanceof Map<?, ?> json && json.get(BYTES) instanceof String text)
                 || !json.keySet().equals(isAny(type) ? Set.of(TYPE, BYTES) : Set.of(BYTES))) {
-            return library.message(type, json);
+            return null;
         }
         ByteString bytes = ByteString.copyFrom(Base64.getDecoder().decode(text));
         if (!isAny(type)) return DynamicMessage.parseFrom(type, bytes);
         return DynamicMessage.newBuilder(type).setField(type.findFieldByNumber(KEY), String.valueOf(json.get(TYPE)))
                 .setField(type.findFieldByNumber(VALUE), bytes).build();
-    }
-
-    private static boolean hasBytes(Object json) {
-        if (json instanceof List<?> list) return list.stream().anyMatch(ProtoParts::hasBytes);
-        return json instanceof Map<?, ?> map
-                && (map.containsKey(BYTES) || map.values().stream().anyMatch(ProtoParts::hasBytes));
     }
 
     private static boolean holdsMessages(FieldDescriptor field) {

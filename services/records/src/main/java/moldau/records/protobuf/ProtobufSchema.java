@@ -1,15 +1,11 @@
 package moldau.records.protobuf;
 
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.Message;
 import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.util.JsonFormat;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 import moldau.records.format.Comparison;
 import moldau.records.format.Conflict;
 import moldau.records.format.Declaration;
+import moldau.records.format.EncodedBytes;
 import moldau.records.format.JsonSpelling;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.StoredTypes;
@@ -41,8 +39,10 @@ public final class ProtobufSchema implements ParsedSchema {
     private final boolean isDescriptor;
     private final ProtoFile resolved;
     private final FileDescriptor file;
-    private final Map<String, Descriptor> messages = new LinkedHashMap<>();
+    private final SequencedMap<String, Descriptor> messages = new LinkedHashMap<>();
+    private final Map<String, List<Descriptor>> byShortName;
     private final JsonFormat.TypeRegistry types;
+    private final ProtoNode.Graph nodes = new ProtoNode.Graph();
     private final StoredTypes storedTypes = new StoredTypes();
 
     private ProtobufSchema(String text, SequencedMap<String, String> references) {
@@ -53,6 +53,7 @@ public final class ProtobufSchema implements ParsedSchema {
         resolved = imports.link("default", parsed);
         file = resolved.linked();
         collect(file.getMessageTypes());
+        byShortName = messages.values().stream().collect(Collectors.groupingBy(Descriptor::getName));
         types = JsonFormat.TypeRegistry.newBuilder().add(file.getMessageTypes()).build();
     }
 
@@ -130,7 +131,7 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     private Descriptor messageOrFirst(String name) {
-        return name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
+        return name != null ? message(name) : messages.isEmpty() ? null : messages.firstEntry().getValue();
     }
 
     @Override
@@ -145,8 +146,8 @@ public final class ProtobufSchema implements ParsedSchema {
     @Override
     public void read(ByteBuffer payload, ValueSink sink, MemoryMeter meter) {
         try {
-            new ProtoReading(sink, meter, ProtoJson.printing(types, JsonSpelling.PLAIN, meter))
-                    .message(parsed(payload, meter), 0);
+            ProtoNode node = nodes.of(type(payload));
+            new ProtoReading(sink, meter, types).message(node, unread(payload, meter), 0);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -155,18 +156,24 @@ public final class ProtobufSchema implements ParsedSchema {
     @Override
     public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
         try {
-            return ProtoJson.printing(types, spelling, meter).json(parsed(payload, meter));
+            ProtoNode node = nodes.of(type(payload));
+            ProtoFields.Unread message = unread(payload, meter);
+            ProtoFields.check(node, message, 0);
+            return ProtoJson.printing(types, spelling, meter).json(ProtoJson.parsed(node.type, message));
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
-    private Message parsed(ByteBuffer payload, MemoryMeter meter) throws IOException {
-        meter.need(ProtoJson.messageBytes(payload));
-        Descriptor type = type(payload);
-        Message message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
-        ProtoJson.checkTypes(message);
-        return message;
+    private static ProtoFields.Unread unread(ByteBuffer payload, MemoryMeter meter) {
+        if (meter != MemoryMeter.UNLIMITED) meter.need(ProtoJson.messageBytes(payload));
+        if (!payload.hasArray()) {
+            var copy = new byte[payload.remaining()];
+            payload.get(payload.position(), copy);
+            return new ProtoFields.Unread(copy, 0, copy.length, null);
+        }
+        int start = payload.arrayOffset() + payload.position();
+        return new ProtoFields.Unread(payload.array(), start, start + payload.remaining(), null);
     }
 
     /// Returns the payload's message type, and advances the buffer past the name or indexes that identify it.
@@ -212,9 +219,10 @@ public final class ProtobufSchema implements ParsedSchema {
     /// @param name with the package or without; that of a nested one alone, if no other has it
     /// @return null if there is none
     private Descriptor message(String name) {
-        Descriptor message = messages.getOrDefault(name, messages.get(file.getPackage() + "." + name));
+        Descriptor message = messages.get(name);
+        if (message == null) message = messages.get(file.getPackage() + "." + name);
         if (message != null) return message;
-        List<Descriptor> alike = messages.values().stream().filter(each -> each.getName().equals(name)).toList();
+        List<Descriptor> alike = byShortName.getOrDefault(name, List.of());
         return alike.size() == 1 ? alike.getFirst() : null;
     }
 
@@ -226,24 +234,25 @@ public final class ProtobufSchema implements ParsedSchema {
                     + " messages are " + messages.keySet()));
         }
         try {
-            Message message = ProtoJson.write(type, storedTypes.of(this, type.getFullName()).stored(value), types);
-            var bytes = new ByteArrayOutputStream();
-            CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-            for (int each : indexes(type)) out.writeSInt32NoTag(each);
-            message.writeTo(out);
-            out.flush();
-            return bytes.toByteArray();
+            var out = new EncodedBytes();
+            writeIndexes(type, out);
+            ProtoWriting.write(nodes.of(type), storedTypes.of(this, type.getFullName()).stored(value), types, out);
+            return out.from(0);
         } catch (IOException | UninitializedMessageException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
-    private static List<Integer> indexes(Descriptor message) {
+    private static void writeIndexes(Descriptor message, EncodedBytes out) {
+        if (message.getContainingType() == null && message.getIndex() == 0) {
+            out.zigzag(0);
+            return;
+        }
         var indexes = new ArrayList<Integer>();
         for (Descriptor each = message; each != null; each = each.getContainingType()) {
             indexes.addFirst(each.getIndex());
         }
-        if (!indexes.equals(List.of(0))) indexes.addFirst(indexes.size());
-        return indexes;
+        out.zigzag(indexes.size());
+        for (int each : indexes) out.zigzag(each);
     }
 }

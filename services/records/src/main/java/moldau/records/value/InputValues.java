@@ -11,6 +11,8 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneOffsetTransition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,47 +46,100 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
     private static final Pattern STANDARD = Pattern.compile(".{10}T\\d\\d:\\d\\d:[\\d.]+(?:Z|[-+]\\d\\d:\\d\\d)?");
 
     /// @param value as [moldau.records.json.PlainJson] represents values
-    /// @return a copy, with ISO 8601 in place of other spellings, and of the numbers whose unit is given
+    /// @return the value with ISO 8601 in place of other spellings, and of the numbers whose unit is given. What
+    ///         changes is copied.
     /// @throws IllegalArgumentException if a time is refused
     public Object checked(Object value, DataType type, SchemaType format) {
-        return checked(value, type, "", format);
+        try {
+            return fitted(value, type, format);
+        } catch (Refusal refusal) {
+            String path = refusal.path.isEmpty() ? "it" : Printable.escape(String.join(".", refusal.path));
+            throw new IllegalArgumentException(path + " " + refusal.getMessage());
+        }
     }
 
-    private Object checked(Object value, DataType declared, String path, SchemaType format) {
-        if (declared == DataType.Simple.ANY) return value;
+    /// Learns its path on the way out, so that the values that fit need none.
+    private static final class Refusal extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final ArrayDeque<String> path = new ArrayDeque<>();
+
+        Refusal(String why) {
+            super(why, null, false, false);
+        }
+
+        Refusal within(String name) {
+            path.addFirst(name);
+            return this;
+        }
+    }
+
+    private Object fitted(Object value, DataType declared, SchemaType format) {
+        if (declared instanceof DataType.Simple simple && isFinal(value, simple)) return value;
         DataType type = declared.logical() == null ? declared : declared.logical().asTimestamp();
-        if (value instanceof Map<?, ?> map) return fields(map, type, path, format);
-        if (value instanceof List<?> list) {
-            return list.stream().map(each -> checked(each, type.element(), path + ".*", format)).toList();
+        if (value instanceof String text) {
+            return type.withoutRecords().contains(DataType.Simple.TEXT) ? text
+                    : spelled(text, type, format == SchemaType.JSON && type == declared);
         }
-        if (value instanceof String text && !type.branches().contains(DataType.Simple.TEXT)) {
-            return spelled(text, type, path, format == SchemaType.JSON && type == declared);
-        }
-        if (value instanceof BigDecimal number && type.branches().stream().noneMatch(DataType::isNumber)) {
-            for (DataType each : type.branches()) {
-                if (each == DataType.Simple.DATE) return date(number, path);
-                if (each instanceof DataType.Time time && time.kind() != TimeValue.Kind.TIME_OF_DAY) {
-                    return timestamp(number, time, path);
-                }
+        if (value instanceof BigDecimal number) return counted(number, type);
+        if (value instanceof Map<?, ?> map) return fields(map, type, format);
+        return value instanceof List<?> list ? elements(list, type.element(), format) : value;
+    }
+
+    /// Most values have such a type, at which nothing is to be fitted.
+    private static boolean isFinal(Object value, DataType.Simple type) {
+        return type == DataType.Simple.ANY || type == DataType.Simple.TEXT && value instanceof String
+                || type != DataType.Simple.DATE && (value instanceof BigDecimal || value instanceof Boolean);
+    }
+
+    private Object counted(BigDecimal number, DataType type) {
+        for (DataType each : type.withoutRecords()) if (each.isNumber()) return number;
+        for (DataType each : type.withoutRecords()) {
+            if (each == DataType.Simple.DATE) return date(number);
+            if (each instanceof DataType.Time time && time.kind() != TimeValue.Kind.TIME_OF_DAY) {
+                return timestamp(number, time);
             }
         }
-        return value;
+        return number;
     }
 
-    private Object fields(Map<?, ?> fields, DataType type, String path, SchemaType format) {
-        var checked = new LinkedHashMap<>();
-        fields.forEach((name, each) -> {
-            DataType declared = type.field((String) name);
+    private Object elements(List<?> list, DataType type, SchemaType format) {
+        List<Object> copy = null;
+        try {
+            for (int i = 0; i < list.size(); i++) {
+                Object fitted = fitted(list.get(i), type, format);
+                if (fitted == list.get(i)) continue;
+                if (copy == null) copy = new ArrayList<>(list);
+                copy.set(i, fitted);
+            }
+        } catch (Refusal refusal) {
+            throw refusal.within("*");
+        }
+        return copy == null ? list : copy;
+    }
+
+    private Object fields(Map<?, ?> fields, DataType type, SchemaType format) {
+        Map<Object, Object> copy = null;
+        for (var each : fields.entrySet()) {
+            var name = (String) each.getKey();
+            DataType declared = type.field(name);
             // Avro's JSON wraps the value of a union in an object that names its branch.
             boolean isBranch = format == SchemaType.AVRO && declared == DataType.Simple.ANY;
-            checked.put(name, isBranch ? checked(each, type, path, format)
-                    : checked(each, declared, (path.isEmpty() ? "" : path + ".") + name, format));
-        });
-        return checked;
+            Object fitted;
+            try {
+                fitted = fitted(each.getValue(), isBranch ? type : declared, format);
+            } catch (Refusal refusal) {
+                throw isBranch ? refusal : refusal.within(name);
+            }
+            if (fitted == each.getValue()) continue;
+            if (copy == null) copy = new LinkedHashMap<>(fields);
+            copy.put(name, fitted);
+        }
+        return copy == null ? fields : copy;
     }
 
     /// @param keepsText whether the format stores a time as text, which need not have an offset
-    private Object spelled(String text, DataType type, String path, boolean keepsText) {
+    private Object spelled(String text, DataType type, boolean keepsText) {
         if (type == DataType.Simple.DOUBLE || type == DataType.Simple.FLOAT) {
             return NumberText.notFinite(text) instanceof Double number ? number : text;
         }
@@ -101,12 +156,12 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
         if (kind != TimeValue.Kind.INSTANT || keepsText && zone == null) {
             return isStandard ? text : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);
         }
-        if (!isOfFile) throw refusal(path, "needs an offset from UTC, such as Z");
+        if (!isOfFile) throw new Refusal("needs an offset from UTC, such as Z");
         try {
             return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(inZone(time.toLocalDate(),
                     TimeText.isDate(text) ? null : time.toLocalTime(), zone == null ? ZoneOffset.UTC : zone));
         } catch (IllegalArgumentException doubt) {
-            throw refusal(path, doubt.getMessage());
+            throw new Refusal(doubt.getMessage());
         }
     }
 
@@ -121,38 +176,34 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
                 + change.getOffsetBefore() + " or " + change.getOffsetAfter() + ", or name one as --time-zone");
     }
 
-    private Object timestamp(BigDecimal number, DataType.Time type, String path) {
+    private Object timestamp(BigDecimal number, DataType.Time type) {
         EpochUnit own = EpochUnit.withDigits(type.digits());
         if (unit == null) {
             String doubt = own.doubtAbout(number);
             if (doubt == null) return number;
-            throw refusal(path, "counts " + own + ", and " + doubt + "; write it in ISO 8601"
+            throw new Refusal("counts " + own + ", and " + doubt + "; write it in ISO 8601"
                     + (isOfFile ? ", or name its unit with --time-unit" : ""));
         }
         Instant time = unit.time(number);
         if (time == null && unit == own) return number;
-        if (time == null) throw refusal(path, "is a time, and " + number + " " + unit + " are too many");
+        if (time == null) throw new Refusal("is a time, and " + number + " " + unit + " are too many");
         return type.kind() == TimeValue.Kind.INSTANT ? time.toString()
                 : LocalDateTime.ofInstant(time, ZoneOffset.UTC).toString();
     }
 
-    private Object date(BigDecimal number, String path) {
+    private Object date(BigDecimal number) {
         if (number.abs().compareTo(NEVER) == 0 || number.compareTo(NEVER.add(BigDecimal.ONE).negate()) == 0) {
             return number;
         }
         if (number.abs().compareTo(DAYS_MAX) > 0) {
-            throw refusal(path, "is a date, and " + number + " days from 1970 are thousands of years; write it like"
+            throw new Refusal("is a date, and " + number + " days from 1970 are thousands of years; write it like"
                     + " 2026-03-04");
         }
         LocalDate inSheet = SHEET_EPOCH.plusDays(number.longValue());
         boolean mayBeOfSheet = inSheet.getYear() >= SHEET_YEAR_MIN && inSheet.getYear() <= SHEET_YEAR_MAX;
         if (!mayBeOfSheet || !isOfFile || unit != null) return number;
-        throw refusal(path, "is a date, and " + number + " is " + inSheet + " in a spreadsheet, but "
+        throw new Refusal("is a date, and " + number + " is " + inSheet + " in a spreadsheet, but "
                 + LocalDate.ofEpochDay(number.longValue()) + " in days since 1970; write the date, or add --time-unit"
                 + " to say that numbers count from 1970");
-    }
-
-    private static IllegalArgumentException refusal(String path, String why) {
-        return new IllegalArgumentException((path.isEmpty() ? "it" : Printable.escape(path)) + " " + why);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AvroTimeTest {
     private static String shown(LogicalType type, long number) {
         var tree = new ValueTree(false);
-        AvroTime.push(type, number, tree);
+        AvroTime.of(type).push(number, tree);
         return tree.value().toString();
     }
 
@@ -24,10 +24,10 @@ class AvroTimeTest {
         LogicalType millis = LogicalTypes.timestampMillis();
         for (String each : List.of("2026-03-04T10:00:00Z", "2026-03-04 11:00:00+01", "2026-03-04 11:00 +0100",
                 "2026-03-04 10:00:00 UTC")) {
-            assertEquals(1_772_618_400_000L, AvroTime.number(millis, each), each);
+            assertEquals(1_772_618_400_000L, AvroTime.of(millis).number(each), each);
         }
-        assertNull(AvroTime.number(millis, "2026-03-04T10:00:00"));
-        assertEquals(Long.MAX_VALUE, AvroTime.number(millis, shown(millis, Long.MAX_VALUE)));
+        assertNull(AvroTime.of(millis).number("2026-03-04T10:00:00"));
+        assertEquals(Long.MAX_VALUE, AvroTime.of(millis).number(shown(millis, Long.MAX_VALUE)));
     }
 
     @Test
