@@ -54,8 +54,12 @@ public final class Utf8Text {
     }
 
     private static int firstInvalid(byte[] bytes) {
+        // Most texts are ASCII, and need no decoder.
+        int ascii = 0;
+        while (ascii < bytes.length && bytes[ascii] >= 0) ascii++;
+        if (ascii == bytes.length) return -1;
         CharsetDecoder decoder = UTF_8.newDecoder();
-        ByteBuffer in = ByteBuffer.wrap(bytes);
+        ByteBuffer in = ByteBuffer.wrap(bytes).position(ascii);
         CharBuffer out = CharBuffer.allocate(Math.clamp(bytes.length, 2, BUFFER_CHARS));
         while (true) {
             CoderResult result = decoder.decode(in, out.clear(), true);

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import moldau.records.format.TimeText;
 import moldau.records.format.TimeValue;
@@ -52,16 +53,25 @@ record AvroTime(TimeValue.Kind kind, long unitNanos) {
     Long number(String text) {
         if (kind == null) return null;
         try {
-            if (kind == TimeValue.Kind.DATE) return LocalDate.parse(text).toEpochDay();
+            if (kind == TimeValue.Kind.DATE) return day(text).toEpochDay();
             if (kind == TimeValue.Kind.TIME_OF_DAY) return units(0, LocalTime.parse(text).toNanoOfDay());
-            // Databases and spreadsheets put a space before the time of day.
-            Instant at = kind == TimeValue.Kind.LOCAL_DATE_TIME
-                    ? LocalDateTime.parse(text.replace(' ', 'T')).toInstant(ZoneOffset.UTC)
-                    : TimeText.parseWithOffset(text);
+            Instant at = kind == TimeValue.Kind.INSTANT ? TimeText.parseWithOffset(text) : asIfInUtc(text);
             return at == null ? null : units(at.getEpochSecond(), at.getNano());
         } catch (DateTimeException | ArithmeticException e) {
             return null;
         }
+    }
+
+    /// Java's parser is slow, and is asked only for the years beyond 9999 in which a decoded time can lie.
+    private static LocalDate day(String text) {
+        OffsetDateTime usual = TimeText.isDate(text) ? TimeText.keepingOffset(text) : null;
+        return usual == null ? LocalDate.parse(text) : usual.toLocalDate();
+    }
+
+    /// Databases and spreadsheets put a space before the time of day.
+    private static Instant asIfInUtc(String text) {
+        Instant usual = TimeText.isDate(text) || TimeText.hasOffset(text) ? null : TimeText.parse(text);
+        return usual == null ? LocalDateTime.parse(text.replace(' ', 'T')).toInstant(ZoneOffset.UTC) : usual;
     }
 
     private Long units(long seconds, long nanos) {

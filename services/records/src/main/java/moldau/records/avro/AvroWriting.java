@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.InputLimit;
 import moldau.records.format.EncodedBytes;
 import moldau.records.format.JsonSpelling;
 import moldau.records.format.NamedRecord;
@@ -31,7 +32,6 @@ final class AvroWriting {
     private static final int PRESET_DEPTH_MAX = 200;
     /// Larger defaults are encoded again for each value, so that a small schema keeps little memory.
     private static final int KEPT_PRESET_BYTES_MAX = 1 << 10;
-    private static final int DEPTH_MAX = 500;
     private static final List<String> NO_NUMBERS = List.of("NaN", "Infinity", "-Infinity");
     /// Stands for a field that is given as null, where null stands for one that is missing.
     private static final Object GIVEN_NULL = new Object();
@@ -116,8 +116,7 @@ final class AvroWriting {
     }
 
     private Misfit container(AvroNode node, Object value) {
-        if (++depth > DEPTH_MAX) throw new IllegalArgumentException(
-                "the value is nested more than " + DEPTH_MAX + " levels deep once its defaults are applied");
+        InputLimit.JSON_DEPTH.check(++depth, "the value with its defaults");
         Misfit misfit;
         if (node.type == Schema.Type.ARRAY) {
             misfit = value instanceof List<?> list ? list(node.element(), list) : Misfit.of(node.schema, value);

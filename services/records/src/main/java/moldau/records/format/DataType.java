@@ -261,10 +261,15 @@ public sealed interface DataType {
     /// mean. The value itself is not changed.
     default Object stored(Object given) {
         if (this instanceof Simple) return given;
-        if (given instanceof List<?> list) return list.stream().map(element()::stored).toList();
+        // Streams would take many frames of the stack for each level.
+        if (given instanceof List<?> list) {
+            var items = new ArrayList<Object>(list.size());
+            for (Object each : list) items.add(element().stored(each));
+            return items;
+        }
         if (!(given instanceof Map<?, ?> map)) return given;
         var copy = new LinkedHashMap<Object, Object>(map);
-        copy.replaceAll((name, each) -> field((String) name).stored(each));
+        for (var each : copy.entrySet()) each.setValue(field((String) each.getKey()).stored(each.getValue()));
         return copy;
     }
 

@@ -49,8 +49,8 @@ public enum EpochUnit {
     public Instant time(BigDecimal number) {
         BigDecimal seconds = seconds(number);
         if (seconds.abs().compareTo(SECONDS_MAX) >= 0) return null;
-        long nanos = seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue();
-        return Instant.ofEpochSecond(seconds.longValue(), nanos);
+        long whole = seconds.longValue();
+        return Instant.ofEpochSecond(whole, seconds.subtract(BigDecimal.valueOf(whole)).movePointRight(9).longValue());
     }
 
     private BigDecimal seconds(BigDecimal number) {

@@ -1,6 +1,5 @@
 package moldau.records.input;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -9,26 +8,23 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import moldau.base.Printable;
 import moldau.base.failure.Failure;
+import moldau.records.json.JsonLimits;
 import moldau.records.json.PlainJson;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
-import tools.jackson.core.util.JsonParserDelegate;
 
 /// Splits a file into JSON values: the elements of its one array, or else its values one after another. Only one value
 /// at a time is in memory.
 public final class JsonFile {
     /// Rejects duplicate field names, because JSON parsers disagree about which value wins.
-    private static final JsonFactory JSON = JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
-    /// Far more than a record may have by default, and little enough for the heap to hold a tree of it.
-    private static final long VALUE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 64;
+    private static final JsonFactory JSON = JsonLimits.streamingFactory()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .rootValueSeparator("").build();
 
     /// @param line in which it begins
     /// @param bytes in UTF-8, without the spaces between tokens
@@ -70,7 +66,8 @@ public final class JsonFile {
     /// @param parses whether the taker needs [Value#parsed]
     public void forEach(boolean parses, Consumer<Value> taker) throws IOException {
         try (JsonParser parser = open()) {
-            Runnable takeValue = () -> taker.accept(value(parser, parses));
+            var values = new CopyingParser(parser, JSON);
+            Runnable takeValue = () -> taker.accept(values.take(parses));
             while (parser.nextToken() != null) {
                 long line = parser.currentTokenLocation().getLineNr();
                 if (arrayField == null && only == JsonToken.START_ARRAY) {
@@ -110,41 +107,6 @@ public final class JsonFile {
                 throw bad.hint("element of the array", Long.toString(number));
             }
         }
-    }
-
-    private static Value value(JsonParser parser, boolean parses) {
-        long line = parser.currentTokenLocation().getLineNr();
-        var bytes = new ByteArrayOutputStream();
-        Object parsed = null;
-        try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
-            var copying = new JsonParserDelegate(parser) {
-                @Override
-                public JsonToken nextToken() {
-                    parser.nextToken();
-                    copyToken(parser, out);
-                    if (bytes.size() > VALUE_BYTES_MAX) throw tooLarge(line);
-                    return parser.currentToken();
-                }
-            };
-            copyToken(parser, out);
-            if (parses) parsed = PlainJson.value(copying);
-            while (!out.streamWriteContext().inRoot()) copying.nextToken();
-        } catch (IllegalArgumentException e) {
-            throw InputProblems.at(line, Printable.escape(e.getMessage()));
-        }
-        return new Value(line, bytes.toByteArray(), parsed);
-    }
-
-    /// A number keeps its spelling, and so all its digits.
-    private static void copyToken(JsonParser parser, JsonGenerator out) {
-        if (parser.currentToken().isNumeric()) out.writeNumber(parser.getString());
-        else out.copyCurrentEvent(parser);
-    }
-
-    private static Failure tooLarge(long line) {
-        return InputProblems.at(line, "the value is larger than " + (VALUE_BYTES_MAX >> 10) + " KiB")
-                .hint("if the records are in one of its fields", "--array-field NAME")
-                .hint("if it is one record", "raise max.request.size, and the heap with KAFKA_HEAP_OPTS");
     }
 
     private Failure malformed(JacksonException e) {

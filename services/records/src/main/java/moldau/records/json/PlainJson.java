@@ -3,6 +3,7 @@ package moldau.records.json;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -64,18 +65,14 @@ public final class PlainJson {
         return read(OF_RECORDS, text);
     }
 
-    /// Whether NaN or an infinity occurs anywhere in a value.
-    public static boolean hasNotFinite(Object value) {
-        return switch (value) {
-            case Double number -> !Double.isFinite(number);
-            case Map<?, ?> map -> hasNotFinite(map.values());
-            case Collection<?> all -> {
-                // A stream would take ten frames of the stack for each level.
-                for (Object each : all) if (hasNotFinite(each)) yield true;
-                yield false;
-            }
-            case null, default -> false;
-        };
+    /// Like [#readRecord(String)], for a text that is known to be valid UTF-8.
+    public static Object readRecord(byte[] text) {
+        try {
+            ReusedParser parser = ReusedParser.of(ByteBuffer.wrap(text));
+            return only(first(parser), parser.finish());
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(complaint(e));
+        }
     }
 
     /// Estimates the most memory that [#read] needs for this UTF-8 text, without parsing it. Depending on the number of
@@ -95,14 +92,20 @@ public final class PlainJson {
 
     private static Object read(JsonFactory factory, String text) {
         try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
-            if (parser.nextToken() == null) throw new IllegalArgumentException("malformed JSON: the text is empty");
-            Object value = value(parser);
-            if (parser.nextToken() != null) throw new IllegalArgumentException(
-                    "malformed JSON: the text contains more than one value");
-            return value;
+            return only(first(parser), parser.nextToken() == null);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(complaint(e));
         }
+    }
+
+    private static Object first(JsonParser parser) {
+        if (parser.nextToken() == null) throw new IllegalArgumentException("malformed JSON: the text is empty");
+        return value(parser);
+    }
+
+    private static Object only(Object value, boolean isLast) {
+        if (isLast) return value;
+        throw new IllegalArgumentException("malformed JSON: the text contains more than one value");
     }
 
     /// What a parser has found wrong and where, in words for users.

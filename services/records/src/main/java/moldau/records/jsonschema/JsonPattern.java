@@ -1,6 +1,6 @@
 package moldau.records.jsonschema;
 
-import com.google.re2j.PatternSyntaxException;
+import com.networknt.schema.SchemaException;
 import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.regex.RegularExpressions;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import moldau.base.Printable;
 
 /// A regular expression of a JSON Schema. Matching must happen inside [JsonEffort#bounded].
 ///
@@ -27,13 +29,36 @@ final class JsonPattern implements RegularExpression {
     private static final Executor ON_LARGE_STACK = Thread.ofPlatform().daemon().stackSize(STACK_BYTES)::start;
     private static final Pattern COUNT = Pattern.compile("(\\))?\\{(?:\\d*,)?(\\d{1,9}),?}");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(?![dD][89a-fA-F])(\\p{XDigit}{4})|.)");
-    private static final Pattern DOT = Pattern.compile("\\\\.|\\[(?:\\\\.|[^]\\\\])*+]|(\\.)");
+    /// Matches an escape too, so that its bracket is not taken for the start of a class.
+    private static final Pattern CLASS = Pattern.compile("\\\\.|\\[(?:\\\\.|[^]\\\\])*+]");
+    private static final Pattern DOT = Pattern.compile(CLASS + "|(\\.)");
 
     private final Pattern pattern;
 
     JsonPattern(String text) {
-        pattern = Pattern.compile(RegularExpressions.replaceLongformCharacterProperties(
-                RegularExpressions.replaceDollarAnchors(text)));
+        try {
+            pattern = Pattern.compile(RegularExpressions.replaceLongformCharacterProperties(
+                    RegularExpressions.replaceDollarAnchors(withoutEmptyClasses(text))));
+        } catch (PatternSyntaxException e) {
+            throw new SchemaException(
+                    "the pattern '" + Printable.of(text) + "' is no regular expression: " + e.getDescription());
+        }
+    }
+
+    /// In JavaScript, `[^]` is any character and `[]` is none. Java takes a bracket in that place for a member, and
+    /// so did earlier releases: a pattern that Java can read keeps its meaning.
+    private static String withoutEmptyClasses(String text) {
+        if (!text.contains("[^]") && !text.contains("[]")) return text;
+        try {
+            Pattern.compile(text);
+            return text;
+        } catch (PatternSyntaxException _) {
+            return CLASS.matcher(text).replaceAll(it -> Matcher.quoteReplacement(switch (it.group()) {
+                case "[^]" -> "[\\s\\S]";
+                case "[]" -> "[^\\s\\S]";
+                default -> it.group();
+            }));
+        }
     }
 
     @Override
@@ -73,7 +98,7 @@ final class JsonPattern implements RegularExpression {
         try {
             return com.google.re2j.Pattern.compile(escaped.contains("(?s") ? escaped
                     : DOT.matcher(escaped).replaceAll(it -> it.group(1) == null ? "$0" : inLine));
-        } catch (PatternSyntaxException _) {
+        } catch (com.google.re2j.PatternSyntaxException _) {
             return null;
         }
     }

@@ -1,8 +1,11 @@
 package moldau.records.jsonschema;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.ExecutionContextCustomizer;
 import com.networknt.schema.InputFormat;
+import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaLocation;
@@ -118,7 +121,7 @@ public final class JsonSchema implements ParsedSchema {
 
     @Override
     public void checkNew() {
-        check(Drafts.REGISTRY.getSchema(SchemaLocation.of(draft(tree).getDialectId())), text(false));
+        check(Drafts.REGISTRY.getSchema(SchemaLocation.of(draft(tree).getDialectId())), tree, text(false).length());
     }
 
     /// Holds the drafts' meta-schemas, which are loaded when the first new schema is validated.
@@ -126,14 +129,16 @@ public final class JsonSchema implements ParsedSchema {
         static final SchemaRegistry REGISTRY = registry(new JsonDocuments("true", new LinkedHashMap<>()));
     }
 
-    private static void check(Schema schema, String json) {
+    /// @param chars the length of the value's JSON
+    private static void check(Schema schema, Object value, int chars) {
+        JsonNode tree = ValidatorTree.of(value);
         try {
-            String faults = JsonEffort.bounded(json.length(),
-                    () -> schema.validate(new BoundedValidation(schema), json, InputFormat.JSON))
-                    .stream().limit(FAULTS_TOLD)
+            var faults = JsonEffort.bounded(chars, () -> schema.validate(new BoundedValidation(schema), tree,
+                    OutputFormat.DEFAULT, (ExecutionContextCustomizer) null));
+            if (faults.isEmpty()) return;
+            throw new IllegalArgumentException(faults.stream().limit(FAULTS_TOLD)
                     .map(each -> (each.getInstanceLocation() + ": " + each.getMessage()).replaceFirst("^: ", ""))
-                    .collect(Collectors.joining("; "));
-            if (!faults.isEmpty()) throw new IllegalArgumentException(faults);
+                    .collect(Collectors.joining("; ")));
         } catch (SchemaException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } catch (JsonEffort.TooComplex e) {
@@ -208,25 +213,8 @@ public final class JsonSchema implements ParsedSchema {
     @Override
     public byte[] encode(Object given, String message, JsonSpelling spelling) {
         Object value = types.of(this, message).stored(given);
-        if (!PlainJson.hasNotFinite(value)) return checked(PlainJson.write(value));
-        checked(PlainJson.write(finite(value)));
-        return PlainJson.writeRecord(value).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private byte[] checked(String json) {
-        check(validator, json);
+        String json = PlainJson.writeRecord(value);
+        check(validator, value, json.length());
         return json.getBytes(StandardCharsets.UTF_8);
-    }
-
-    /// The validator knows no NaN and no infinity, so it sees a fraction and the largest number in their places.
-    private static Object finite(Object value) {
-        if (value instanceof List<?> list) return list.stream().map(JsonSchema::finite).toList();
-        if (value instanceof Map<?, ?> map) {
-            var copy = new LinkedHashMap<Object, Object>(map);
-            copy.replaceAll((_, each) -> finite(each));
-            return copy;
-        }
-        if (!(value instanceof Double number)) return value;
-        return number.isNaN() ? 0.5 : Math.clamp(number, -Double.MAX_VALUE, Double.MAX_VALUE);
     }
 }

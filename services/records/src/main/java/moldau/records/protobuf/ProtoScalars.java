@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Printable;
+import moldau.base.failure.InputLimit;
 import moldau.records.json.PlainJson;
 import moldau.records.protobuf.ProtoNode.Field;
 
@@ -19,8 +20,6 @@ final class ProtoScalars {
     /// A float that was printed with few digits may be a little larger than the largest one.
     private static final double FLOAT_MAX = Float.MAX_VALUE * 1.000_001;
     private static final BigDecimal UINT64_MAX = new BigDecimal(Long.toUnsignedString(-1));
-    /// Parsing a number takes quadratic time.
-    private static final int NUMBER_CHARS_MAX = 1_000;
 
     private ProtoScalars() {}
 
@@ -61,7 +60,7 @@ final class ProtoScalars {
     }
 
     /// A list of one scalar counts as that scalar.
-    static Object scalar(Field field, Object given) {
+    private static Object scalar(Field field, Object given) {
         if (given instanceof String || given instanceof BigDecimal || given instanceof Boolean) return given;
         if (given instanceof List<?> list && list.size() == 1) return scalar(field, list.getFirst());
         if (given != null && !(given instanceof Map || given instanceof List)) return given;
@@ -81,7 +80,7 @@ final class ProtoScalars {
         if (value instanceof BigDecimal number) return number;
         String text = text(value);
         try {
-            return text.length() > NUMBER_CHARS_MAX ? null : PlainJson.number(text);
+            return text.length() > InputLimit.JSON_NUMBER.max() ? null : PlainJson.number(text);
         } catch (IllegalArgumentException _) {
             return null;
         }
@@ -130,14 +129,14 @@ final class ProtoScalars {
             return number.intValue();
         }
         throw new IllegalArgumentException(
-                "Invalid enum value: " + Printable.of(text(value)) + " for enum type: " + type.getFullName());
+                "Invalid enum value: " + shown(value) + " for enum type: " + type.getFullName());
     }
 
     static IllegalArgumentException refusal(String words, Object value) {
         return new IllegalArgumentException(words + shown(value));
     }
 
-    private static CharSequence shown(Object value) {
-        return Printable.of(PlainJson.write(value)).toString();
+    private static String shown(Object value) {
+        return Printable.escape(PlainJson.write(value));
     }
 }

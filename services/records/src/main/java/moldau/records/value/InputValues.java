@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.records.format.DataType;
 import moldau.records.format.EpochUnit;
@@ -41,9 +40,6 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
     private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(LocalDate.of(9999, 12, 31).toEpochDay());
     /// Databases use this number of days for an infinite date.
     private static final BigDecimal NEVER = BigDecimal.valueOf(Integer.MAX_VALUE);
-
-    /// The spelling that all three formats take, unless it lacks an offset that the format needs.
-    private static final Pattern STANDARD = Pattern.compile(".{10}T\\d\\d:\\d\\d:[\\d.]+(?:Z|[-+]\\d\\d:\\d\\d)?");
 
     /// @param value as [moldau.records.json.PlainJson] represents values
     /// @return the value with ISO 8601 in place of other spellings, and of the numbers whose unit is given. What
@@ -148,10 +144,11 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
         if (time == null) return text;
         if (type == DataType.Simple.DATE) {
             boolean isDay = time.toLocalTime().equals(LocalTime.MIDNIGHT) && time.getOffset().equals(ZoneOffset.UTC);
-            return isDay ? time.toLocalDate().toString() : text;
+            return isDay && !TimeText.isDate(text) ? time.toLocalDate().toString() : text;
         }
         if (!(type instanceof DataType.Time(TimeValue.Kind kind, int _))) return text;
-        boolean isStandard = STANDARD.matcher(text).matches();
+        // All three formats take the standard spelling, unless it lacks an offset that the format needs.
+        boolean isStandard = TimeText.isStandard(text);
         if (TimeText.hasOffset(text)) return isStandard ? text : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time);
         if (kind != TimeValue.Kind.INSTANT || keepsText && zone == null) {
             return isStandard ? text : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);

@@ -24,6 +24,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.dataformat.cbor.CBORFactory;
 
@@ -79,7 +80,11 @@ public final class PackedJson {
 
     /// Converts all numbers in a value to 64-bit integers or doubles.
     private static Object narrowed(Object value) {
-        if (value instanceof List<?> list) return list.stream().map(PackedJson::narrowed).toList();
+        if (value instanceof List<?> list) {
+            var narrowed = new ArrayList<>();
+            for (Object each : list) narrowed.add(narrowed(each));
+            return narrowed;
+        }
         if (value instanceof Map<?, ?> map) {
             var narrowed = new LinkedHashMap<>();
             map.forEach((name, each) -> narrowed.put(name, narrowed(each)));
@@ -95,7 +100,10 @@ public final class PackedJson {
 
     /// A class for each library, so that neither is loaded for the other.
     private static final class Cbor {
-        private static final CBORFactory CBOR = new CBORFactory();
+        /// What is written has been within the limits when it was read.
+        private static final CBORFactory CBOR = CBORFactory.builder()
+                .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
+                .build();
         private static final JsonFactory JSON = new JsonFactory();
 
         static String read(byte[] bytes) throws IOException {

@@ -1,6 +1,9 @@
 package moldau.records.value;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
 import moldau.records.format.DataType;
 import moldau.records.format.FieldType;
 import moldau.records.format.ParsedSchema;
@@ -22,6 +25,17 @@ public interface RecordEncoder {
     /// As [#encodeValue], for a value that is text yet.
     default byte[] encode(String json) {
         return encodeValue(PlainJson.readRecord(json));
+    }
+
+    /// As [#encodeValue], for a value that is UTF-8 yet.
+    default byte[] encode(byte[] json) {
+        InputLimit.JSON_VALUE.check(json.length, "it");
+        return encodeValue(PlainJson.readRecord(checkedUtf8(json)));
+    }
+
+    private static byte[] checkedUtf8(byte[] text) {
+        if (Utf8Text.isValid(text)) return text;
+        throw new IllegalArgumentException("it is not UTF-8");
     }
 
     /// The outermost fields that its schema declares; empty if it has no schema.
@@ -64,6 +78,12 @@ public interface RecordEncoder {
             @Override
             public byte[] encode(String json) {
                 return encodeValue(parsed.isString() ? json : PlainJson.readRecord(json));
+            }
+
+            @Override
+            public byte[] encode(byte[] json) {
+                if (!parsed.isString()) return RecordEncoder.super.encode(json);
+                return encodeValue(new String(checkedUtf8(json), StandardCharsets.UTF_8));
             }
 
             @Override

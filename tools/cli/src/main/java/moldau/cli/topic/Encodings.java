@@ -1,8 +1,6 @@
 package moldau.cli.topic;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.Printable;
@@ -75,7 +73,11 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
         if (ofKey == null && value == null) return event;
         return new Event(event.topic(), event.partition(), event.timestampMs(),
                 encoded(ofKey, event.key(), null, line, "key"), encoded(value, event.value(), typed, line, "value"),
-                event.headers().stream().filter(each -> stays(each, ofKey)).toList());
+                kept(event.headers(), ofKey));
+    }
+
+    private List<Header> kept(List<Header> headers, RecordEncoder ofKey) {
+        return headers.isEmpty() ? headers : headers.stream().filter(each -> stays(each, ofKey)).toList();
     }
 
     /// A key that begins with a zero byte is serialized already.
@@ -93,11 +95,9 @@ record Encodings(RecordEncoder key, RecordEncoder value, Supplier<RecordEncoder>
     private static byte[] encoded(RecordEncoder encoder, byte[] text, Object typed, long line, String part) {
         if (encoder == null || text == null && typed == null) return text;
         try {
-            if (typed != null) return encoder.encodeValue(typed);
-            return encoder.encode(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString());
-        } catch (IllegalArgumentException | CharacterCodingException e) {
-            throw InputProblems.of("line " + line + ", the " + part + ": "
-                    + (e instanceof CharacterCodingException ? "it is not UTF-8" : Printable.escape(e.getMessage())));
+            return typed != null ? encoder.encodeValue(typed) : encoder.encode(text);
+        } catch (IllegalArgumentException e) {
+            throw InputProblems.of("line " + line + ", the " + part + ": " + Printable.escape(e.getMessage()));
         }
     }
 }

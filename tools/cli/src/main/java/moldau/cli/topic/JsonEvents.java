@@ -9,6 +9,7 @@ import java.util.List;
 import moldau.base.Printable;
 import moldau.base.Spelling;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
 import moldau.records.format.TimeText;
@@ -43,7 +44,7 @@ final class JsonEvents {
             "headers", "key" + BASE64, "value" + BASE64);
     private static final int DIGITS_MAX = 18;
     private static final int SHOWN_MAX = 40;
-    private static final int DEPTH_MAX = 1_000;
+    private static final int DEPTH_MAX = InputLimit.JSON_DEPTH.max();
     /// A line is in memory already, and its values are copied, not worked with: their lengths need no limit here.
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX)
@@ -95,7 +96,7 @@ final class JsonEvents {
             }
         } catch (StreamConstraintsException e) {
             // Only nesting is limited.
-            throw misfit(number, "is nested more than " + DEPTH_MAX + " levels deep")
+            throw InputLimit.JSON_DEPTH.failure("line " + number)
                     .hint("to send it unchanged", "put the value in quotes, or send the line without --json");
         } catch (JacksonException e) {
             throw bad(number, PlainJson.reason(e).replace("`", ""));
