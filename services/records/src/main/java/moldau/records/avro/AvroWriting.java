@@ -9,6 +9,7 @@ import java.util.Map;
 import moldau.base.failure.InputLimit;
 import moldau.records.format.EncodedBytes;
 import moldau.records.format.JsonSpelling;
+import moldau.records.format.LargeStack;
 import moldau.records.format.NamedRecord;
 import moldau.records.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
@@ -55,16 +56,20 @@ final class AvroWriting {
 
     /// A whole key or value. If its schema is `bytes`, it has no length: see [AvroReading#read].
     static byte[] write(AvroNode node, Object value, JsonSpelling spelling) {
-        var writing = new AvroWriting(spelling);
-        return writing.encoded(node.type == Schema.Type.BYTES
-                ? writing.binary(node.schema, writing.stored(node, value), false) : writing.value(node, value));
+        return LargeStack.FOR_VALUES.ifNeeded(() -> {
+            var writing = new AvroWriting(spelling);
+            return writing.encoded(node.type == Schema.Type.BYTES
+                    ? writing.binary(node.schema, writing.stored(node, value), false) : writing.value(node, value));
+        });
     }
 
     /// @param value spelled as the default of a field
     static byte[] writeDefault(AvroNode node, Object value) {
-        var writing = new AvroWriting();
-        writing.presetDepth = 1;
-        return writing.encoded(writing.value(node, value));
+        return LargeStack.FOR_VALUES.ifNeeded(() -> {
+            var writing = new AvroWriting();
+            writing.presetDepth = 1;
+            return writing.encoded(writing.value(node, value));
+        });
     }
 
     static boolean fits(AvroNode node, Object value) {
@@ -185,10 +190,12 @@ final class AvroWriting {
     /// Whether the default of a field is a value of its type. All calls share the limit on the size of defaults.
     boolean hasValidDefault(Schema.Field field) {
         try {
-            return preset(new AvroNode.Field(field, new AvroNode.Graph()));
+            return LargeStack.FOR_VALUES.ifNeeded(() -> {
+                depth = 0;
+                presetDepth = 0;
+                return preset(new AvroNode.Field(field, new AvroNode.Graph()));
+            });
         } catch (IllegalArgumentException _) {
-            depth = 0;
-            presetDepth = 0;
             return false;
         }
     }

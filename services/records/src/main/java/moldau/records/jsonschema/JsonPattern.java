@@ -3,14 +3,12 @@ package moldau.records.jsonschema;
 import com.networknt.schema.SchemaException;
 import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.regex.RegularExpressions;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import moldau.base.Printable;
+import moldau.records.format.LargeStack;
 
 /// A regular expression of a JSON Schema. Matching must happen inside [JsonEffort#bounded].
 ///
@@ -24,9 +22,8 @@ final class JsonPattern implements RegularExpression {
     private static final int INSTRUCTIONS_MAX = 500_000;
     /// Only some instructions of RE2/J are active at each character.
     private static final int INSTRUCTIONS_PER_STEP = 10;
-    /// Enough for several hundred thousand repetitions. Only the part that is used takes memory.
-    private static final long STACK_BYTES = 256 << 20;
-    private static final Executor ON_LARGE_STACK = Thread.ofPlatform().daemon().stackSize(STACK_BYTES)::start;
+    /// Enough for several hundred thousand repetitions.
+    private static final LargeStack LARGE_STACK = new LargeStack(256 << 20);
     private static final Pattern COUNT = Pattern.compile("(\\))?\\{(?:\\d*,)?(\\d{1,9}),?}");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(?![dD][89a-fA-F])(\\p{XDigit}{4})|.)");
     /// Matches an escape too, so that its bracket is not taken for the start of a class.
@@ -79,13 +76,10 @@ final class JsonPattern implements RegularExpression {
     }
 
     private boolean findOnLargeStack(String text, JsonEffort effort) {
-        // One such stack at a time is all that a node can spare.
-        synchronized (ON_LARGE_STACK) {
-            try {
-                return CompletableFuture.supplyAsync(() -> find(text, effort), ON_LARGE_STACK).join();
-            } catch (CompletionException _) {
-                throw new JsonEffort.TooComplex();
-            }
+        try {
+            return LARGE_STACK.call(() -> find(text, effort));
+        } catch (StackOverflowError _) {
+            throw new JsonEffort.TooComplex();
         }
     }
 

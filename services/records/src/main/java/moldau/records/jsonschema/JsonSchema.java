@@ -1,6 +1,5 @@
 package moldau.records.jsonschema;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.ExecutionContextCustomizer;
@@ -31,6 +30,7 @@ import moldau.records.format.DecodingLimits;
 import moldau.records.format.FieldType;
 import moldau.records.format.JsonReading;
 import moldau.records.format.JsonSpelling;
+import moldau.records.format.LargeStack;
 import moldau.records.format.ParsedSchema;
 import moldau.records.format.StoredTypes;
 import moldau.records.format.ValueSink;
@@ -131,10 +131,10 @@ public final class JsonSchema implements ParsedSchema {
 
     /// @param chars the length of the value's JSON
     private static void check(Schema schema, Object value, int chars) {
-        JsonNode tree = ValidatorTree.of(value);
         try {
-            var faults = JsonEffort.bounded(chars, () -> schema.validate(new BoundedValidation(schema), tree,
-                    OutputFormat.DEFAULT, (ExecutionContextCustomizer) null));
+            var faults = LargeStack.FOR_VALUES.ifNeeded(() -> JsonEffort.bounded(chars,
+                    () -> schema.validate(new BoundedValidation(schema), ValidatorTree.of(value), OutputFormat.DEFAULT,
+                            (ExecutionContextCustomizer) null)));
             if (faults.isEmpty()) return;
             throw new IllegalArgumentException(faults.stream().limit(FAULTS_TOLD)
                     .map(each -> (each.getInstanceLocation() + ": " + each.getMessage()).replaceFirst("^: ", ""))

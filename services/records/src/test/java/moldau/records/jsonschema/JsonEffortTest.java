@@ -116,6 +116,15 @@ class JsonEffortTest {
     }
 
     @Test
+    void javaScriptsEmptyClassesAreRead() {
+        assertTrue(fits("^a[^]*b$", "a\n]b"));
+        assertFalse(fits("a[]", "a]"));
+        assertTrue(fits("^[^]]$", "a"));
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> fits("(a", "a")).getMessage()
+                .endsWith("the pattern '(a' is no regular expression: Unclosed group"));
+    }
+
+    @Test
     void aPatternThatWouldBacktrackForYearsGetsItsVerdict() {
         String text = "a".repeat(60);
 
