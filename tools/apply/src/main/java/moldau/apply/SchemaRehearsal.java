@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import moldau.records.json.JsonFields;
 import moldau.records.subject.RegistryError;
@@ -128,14 +129,14 @@ final class SchemaRehearsal {
     /// A subject that the file creates has no stored values, so its listed versions may change what values mean.
     /// The export of a registry that allowed this has no marks on them.
     private boolean isHistory(String subject, DeclaredSchema schema, SchemaDefinition definition) {
-        return original.versions(subject, false).isEmpty() && rehearse(schema.at(), () ->
+        return original.latest(subject, false) == null && rehearse(schema.at(), () ->
                 new Ruling<>(List.of(), new Candidate(copy, cache, subject, definition, false).onlyChangesValues()));
     }
 
     /// Finds the registered version with this definition. An exact match is preferred, because in the registry's lookup
     /// a schema without metadata also matches versions that have metadata.
     private Ruling<SubjectVersion> existing(String subject, SchemaDefinition definition) {
-        return new Ruling<>(List.of(), copy.versions(subject, false).reversed().stream()
+        return new Ruling<>(List.of(), copy.withText(subject, definition.text(), false).stream()
                 .filter(each -> each.definition().equals(definition)).findFirst()
                 .orElseGet(() -> new Candidate(copy, cache, subject, definition, false).existing(false)));
     }
@@ -155,37 +156,42 @@ final class SchemaRehearsal {
     }
 
     void deleteUnlisted(YamlValue at, Ownership owned, SparedTopics spared) {
-        var left = new ArrayList<>(copy.names(false));
+        var left = new TreeSet<>(copy.names(false));
         left.removeIf(each -> scopes.containsKey(each) || !owned.hasName(each));
         for (String each : copy.names(false)) {
             if (!scopes.containsKey(each) && spared.usesSubject(each)) keep(each, left);
         }
         copy = copy.with(modes(left));
+        var unreferenced = new TreeSet<>(left);
+        unreferenced.removeIf(this::isReferredTo);
         while (!left.isEmpty()) {
             // Unreferenced subjects are deleted first. If there is none, the simulated deletion fails with an error
             // that names the reference.
-            String subject = left.stream().filter(each -> !isReferredTo(each)).findFirst().orElse(left.getFirst());
+            String subject = unreferenced.isEmpty() ? left.getFirst() : unreferenced.removeFirst();
+            List<String> referred = referredSubjects(subject);
             left.remove(subject);
             rehearse(at, () -> Deletions.subject(copy, subject, false));
+            referred.stream().filter(each -> left.contains(each) && !isReferredTo(each)).forEach(unreferenced::add);
             plan.add(PlannedChange.of(at, List.of("- subject " + subject), () -> registry.delete(subject, null, false))
                     .losing("subject " + subject + " is not listed, and is soft-deleted"));
         }
     }
 
     /// Takes a subject out of `unlisted`, together with those that it refers to.
-    private void keep(String subject, List<String> unlisted) {
+    private void keep(String subject, Set<String> unlisted) {
         if (!unlisted.remove(subject)) return;
         cluster.warnings().accept("subject " + subject + " is not pruned, because a topic that pruning keeps needs it");
-        for (SubjectVersion version : copy.versions(subject, false)) {
-            version.definition().references()
-                    .forEach(use -> keep(SubjectNames.in(version.context(), use.subject()), unlisted));
-        }
+        referredSubjects(subject).forEach(each -> keep(each, unlisted));
+    }
+
+    private List<String> referredSubjects(String subject) {
+        return copy.versions(subject, false).stream().flatMap(each -> each.referredSubjects().stream()).distinct()
+                .toList();
     }
 
     private boolean isReferredTo(String subject) {
-        List<SubjectVersion> versions = copy.versions(subject, false);
-        return copy.all().anyMatch(each ->
-                !each.isDeleted() && !each.subject().equals(subject) && versions.stream().anyMatch(each::refersTo));
+        return copy.referringTo(subject).anyMatch(user -> !user.isDeleted() && !user.subject().equals(subject)
+                && copy.newestFirst(subject, false).anyMatch(user::refersTo));
     }
 
     /// @param level null to remove the scope's own settings

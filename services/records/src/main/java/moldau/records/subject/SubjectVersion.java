@@ -1,7 +1,9 @@
 package moldau.records.subject;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import moldau.records.json.JsonFields;
 import moldau.records.json.PlainJson;
 
@@ -13,6 +15,8 @@ import moldau.records.json.PlainJson;
 public record SubjectVersion(String subject, int version, int id, SchemaDefinition definition, boolean isDeleted,
         UUID guid, long timestampMs) {
     public static final long UNTIMED = -1;
+
+    private static final Pattern GUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     public SubjectVersion(String subject, int version, int id, SchemaDefinition definition, boolean isDeleted) {
         this(subject, version, id, definition, isDeleted, definition.guid(SubjectNames.context(subject)),
@@ -32,7 +36,7 @@ public record SubjectVersion(String subject, int version, int id, SchemaDefiniti
     }
 
     public static UUID guidOrNull(String text) {
-        return text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}") ? UUID.fromString(text) : null;
+        return GUID.matcher(text).matches() ? UUID.fromString(text) : null;
     }
 
     public Map<String, Object> json() {
@@ -45,6 +49,11 @@ public record SubjectVersion(String subject, int version, int id, SchemaDefiniti
 
     public SubjectVersion deleted() {
         return new SubjectVersion(subject, version, id, definition, true, guid, timestampMs);
+    }
+
+    /// The qualified names of the subjects that its references name.
+    public List<String> referredSubjects() {
+        return definition.references().stream().map(each -> SubjectNames.in(context(), each.subject())).toList();
     }
 
     public boolean refersTo(SubjectVersion other) {

@@ -97,7 +97,7 @@ final class SchemaListing {
             versions.add(new SubjectVersion(
                     subject, number, it.id(), it.definition(), false, it.guid(), SchemaRecord.UNTIMED));
         }
-        return marked(versions, live);
+        return marked(versions, Set.copyOf(live));
     }
 
     private static List<Integer> numbers(RegistryClient registry, String subject, boolean withDeleted) {
@@ -110,7 +110,7 @@ final class SchemaListing {
         }
     }
 
-    private static List<SubjectVersion> marked(Collection<SubjectVersion> all, Collection<Integer> live) {
+    private static List<SubjectVersion> marked(Collection<SubjectVersion> all, Set<Integer> live) {
         return all.stream().map(each -> live.contains(each.version()) ? each : each.deleted()).toList();
     }
 }

@@ -178,14 +178,12 @@ final class SubjectRights {
     }
 
     private boolean isOnlyImportedByCaller(Subjects subjects, String file) {
-        var importers = new HashMap<String, Set<String>>();
-        subjects.all().filter(each -> !each.isDeleted()).forEach(user -> user.definition().references().forEach(
-                each -> importers.computeIfAbsent(SubjectNames.in(user.context(), each.subject()),
-                        _ -> new HashSet<>()).add(user.subject())));
         var seen = new HashSet<>(Set.of(file));
         var users = new ArrayList<String>();
         for (var files = new ArrayDeque<>(seen); !files.isEmpty();) {
-            for (String each : importers.getOrDefault(files.poll(), Set.of())) {
+            List<String> importers = subjects.referringTo(files.poll()).filter(each -> !each.isDeleted())
+                    .map(SubjectVersion::subject).toList();
+            for (String each : importers) {
                 if (seen.add(each)) (OF_IMPORT.matcher(each).matches() ? files : users).add(each);
             }
         }

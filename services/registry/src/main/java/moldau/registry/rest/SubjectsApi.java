@@ -155,8 +155,8 @@ final class SubjectsApi {
 
     private static Object referringIds(RestCall call) {
         SubjectVersion used = call.version(call.subject(call.path.get(1)), call.path.get(3), true);
-        return call.page(call.subjects().all().filter(each -> !each.isDeleted() && each.refersTo(used))
-                .map(SubjectVersion::id).distinct().sorted());
+        return call.page(call.subjects().referringTo(used.subject())
+                .filter(each -> !each.isDeleted() && each.refersTo(used)).map(SubjectVersion::id).distinct().sorted());
     }
 
     private static SchemaDefinition sent(JsonFields body) {

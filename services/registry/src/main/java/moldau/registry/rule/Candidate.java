@@ -90,18 +90,19 @@ public final class Candidate {
 
     /// The newest version of the subject that is this schema; null if none is.
     public SubjectVersion existing(boolean withDeleted) {
-        List<SubjectVersion> alike = newestFirst(withDeleted, this::isAlike);
         // An equal text is not enough for a sender that normalizes, since it may number Protobuf messages differently.
-        SubjectVersion sameText = alike.stream().filter(each -> each.definition().text().equals(sent.text()))
-                .findFirst().orElse(null);
+        SubjectVersion sameText = subjects.withText(subject, sent.text(), withDeleted).stream()
+                .filter(each -> isAlike(each.definition())).findFirst().orElse(null);
         if (sameText != null && !senderNormalizes) return sameText;
         // Compare parsed schemas, because another registry may have stored a version in different formatting.
         String identity = parsed().identity(normalize);
-        if (sameText != null && identity.equals(identity(sameText))) return sameText;
-        for (SubjectVersion each : alike) if (identity.equals(identity(each))) return each;
+        if (sameText != null && hasIdentity(sameText, identity)) return sameText;
+        for (SubjectVersion each : newestFirst(withDeleted, this::isAlike)) {
+            if (hasIdentity(each, identity)) return each;
+        }
         if (!mayHaveReferencesInside()) return null;
         return newestFirst(withDeleted, this::hasSameContract).stream()
-                .filter(each -> identity.equals(identity(each))).findFirst().orElse(null);
+                .filter(each -> hasIdentity(each, identity)).findFirst().orElse(null);
     }
 
     /// As [#existing], or else a version from which the sender's code may have been generated.
@@ -119,8 +120,7 @@ public final class Candidate {
     }
 
     private List<SubjectVersion> newestFirst(boolean withDeleted, Predicate<SchemaDefinition> wanted) {
-        return subjects.versions(subject, withDeleted).reversed().stream()
-                .filter(each -> wanted.test(each.definition())).toList();
+        return subjects.newestFirst(subject, withDeleted).filter(each -> wanted.test(each.definition())).toList();
     }
 
     /// A generated Avro class carries one schema with all referenced types in it.
@@ -140,12 +140,16 @@ public final class Candidate {
                 && (sent.ruleSet() == null || sent.ruleSet().equals(other.ruleSet()));
     }
 
-    private String identity(SubjectVersion version) {
-        ParsedSchema stored = parsed(version);
-        return stored == null ? null : stored.identity(normalize);
+    /// A stored version that cannot be parsed has none, so that it does not block lookups of other versions.
+    private boolean hasIdentity(SubjectVersion version, String identity) {
+        try {
+            return cache.hasIdentity(version, identity, normalize, subjects::version);
+        } catch (RegistryError e) {
+            return false;
+        }
     }
 
-    /// Returns null if a stored version cannot be parsed, so that it does not block lookups of other versions.
+    /// Returns null if a stored version cannot be parsed.
     private ParsedSchema parsed(SubjectVersion version) {
         try {
             return cache.parse(version.definition(), context, subjects::version);
@@ -172,7 +176,7 @@ public final class Candidate {
     /// The versions with which the subject's level compares this schema, the latest first.
     private List<SubjectVersion> predecessors() {
         String group = SubjectSettings.config(subjects, subject).text(SubjectSettings.GROUP, null);
-        return subjects.versions(subject, false).reversed().stream()
+        return subjects.newestFirst(subject, false)
                 .filter(each -> group == null
                         || Objects.equals(each.definition().property(group), inherited().property(group)))
                 .limit(SubjectSettings.level(subjects, subject).isTransitive() ? Long.MAX_VALUE : 1).toList();
@@ -335,8 +339,7 @@ public final class Candidate {
         }
         SchemaDefinition kept = inherited().withText(parsed().text(normalize));
         // Reuse the id if another version in this context, of any subject, has the same schema.
-        int id = subjects.all().filter(each -> each.definition().equals(kept) && each.context().equals(context))
-                .map(SubjectVersion::id).findFirst()
+        int id = subjects.withDefinition(context, kept).map(SubjectVersion::id).findFirst()
                 .orElseGet(() -> after(ReservedIds.highest(subjects, context)));
         return new SubjectVersion(subject, next, id, kept, false);
     }
@@ -350,7 +353,7 @@ public final class Candidate {
     private SubjectVersion imported(int id, int version) {
         SchemaDefinition kept = sent.withText(parsed().text(normalize));
         for (SubjectVersion other : subjects.withId(context, id)) {
-            if (!isAlike(other.definition()) || !parsed().identity(normalize).equals(identity(other))) {
+            if (!isAlike(other.definition()) || !hasIdentity(other, parsed().identity(normalize))) {
                 throw new RegistryError(RegistryError.NOT_PERMITTED, "the id " + id + " belongs to another schema");
             }
             kept = other.definition();

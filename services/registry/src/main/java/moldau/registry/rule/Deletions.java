@@ -2,6 +2,7 @@ package moldau.registry.rule;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SubjectNames;
 import moldau.records.subject.SubjectVersion;
@@ -63,9 +64,11 @@ public final class Deletions {
     /// Fails if the subject is read-only, or another version references a deleted one. A soft-deleted version blocks a
     /// permanent deletion, because decoding its records still needs the reference.
     private static void check(Subjects subjects, List<SubjectVersion> going, boolean permanent) {
-        SubjectSettings.checkWritable(subjects, going.getFirst().subject());
-        subjects.all().filter(each -> (permanent || !each.isDeleted()) && !each.definition().references().isEmpty()
-                && !going.contains(each)).forEach(user -> {
+        String subject = going.getFirst().subject();
+        SubjectSettings.checkWritable(subjects, subject);
+        Set<SubjectVersion> gone = Set.copyOf(going);
+        subjects.referringTo(subject).filter(each -> (permanent || !each.isDeleted()) && !gone.contains(each))
+                .forEach(user -> {
                     for (SubjectVersion each : going) {
                         if (!user.refersTo(each)) continue;
                         throw new RegistryError(RegistryError.REFERRED_TO, named(user) + " references " + named(each)

@@ -1,10 +1,13 @@
 package moldau.registry.rule;
 
+import static java.util.Collections.synchronizedMap;
+
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import moldau.base.failure.InputLimit;
@@ -36,6 +39,11 @@ public final class SchemaCache {
         }
     }
 
+    /// What is remembered of a stored version's identity, also after its parsed schema has left the cache.
+    ///
+    /// @param sourceHash of all that the identity was worked out from
+    private record Fingerprint(int sourceHash, int identityHash) {}
+
     /// Where the memory for parsed schemas comes from.
     public interface Memory {
         Memory UNLIMITED = new Memory() {
@@ -58,6 +66,9 @@ public final class SchemaCache {
     private final long schemaBytesMax;
     private final Memory memory;
     private final SequencedMap<Texts, ParsedSchema> kept = new LinkedHashMap<>(16, 0.75f, true);
+    /// For the plain and the normalized identities. An entry goes when its version has left the registry's snapshots.
+    private final Map<SubjectVersion, Fingerprint> fingerprints = synchronizedMap(new WeakHashMap<>());
+    private final Map<SubjectVersion, Fingerprint> normalFingerprints = synchronizedMap(new WeakHashMap<>());
     private final Semaphore parsing = new Semaphore(PARSED_AT_ONCE, true);
     private long keptBytes;
 
@@ -92,6 +103,21 @@ public final class SchemaCache {
         Texts texts = texts(definition, context, versions);
         if (texts.size() <= InputLimit.SCHEMA.max()) return parse(definition, texts);
         throw new RegistryError(RegistryError.TOO_LARGE, InputLimit.SCHEMA.refusal("the schema with its references"));
+    }
+
+    /// Whether a stored version has this [ParsedSchema#identity]. Each new schema is compared with all versions of its
+    /// subject, so a version is parsed again only if it is likely to match.
+    boolean hasIdentity(SubjectVersion stored, String identity, boolean normalize,
+            BiFunction<String, Integer, SubjectVersion> versions) {
+        Texts texts = texts(stored.definition(), stored.context(), versions);
+        Map<SubjectVersion, Fingerprint> known = normalize ? normalFingerprints : fingerprints;
+        if (known.get(stored) instanceof Fingerprint it && it.sourceHash == texts.hashCode()
+                && it.identityHash != identity.hashCode()) {
+            return false;
+        }
+        String own = parse(stored.definition(), texts).identity(normalize);
+        known.put(stored, new Fingerprint(texts.hashCode(), own.hashCode()));
+        return own.equals(identity);
     }
 
     private static Texts texts(SchemaDefinition definition, String context,

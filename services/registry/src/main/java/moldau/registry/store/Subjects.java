@@ -1,22 +1,20 @@
 package moldau.registry.store;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.records.json.JsonFields;
+import moldau.records.subject.SchemaDefinition;
 import moldau.records.subject.SubjectNames;
 import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.SchemaRecord.KeyType;
@@ -24,38 +22,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// An immutable snapshot of the registry, built from the records of `_schemas`. Applying more records returns a new
-/// snapshot.
+/// snapshot, which shares with the earlier one all that they do not change.
 public final class Subjects {
     public static final Subjects NONE = new Subjects();
 
     private static final Logger LOG = LoggerFactory.getLogger(Subjects.class);
+    private static final SharedMap<Integer, SubjectVersion> NO_VERSIONS = new SharedMap<>();
 
-    private record Id(String context, int id) {}
-
-    /// The versions of each subject. The inner maps are shared with the previous snapshot, and copied on write.
-    private final TreeMap<String, NavigableMap<Integer, SubjectVersion>> versions = new TreeMap<>();
-    private final Map<String, Map<String, Object>> configs = new HashMap<>();
-    private final Map<String, String> modes = new HashMap<>();
+    // The fields change only while `with` builds a snapshot.
+    private SharedMap<String, SharedMap<Integer, SubjectVersion>> versions = new SharedMap<>();
+    private SharedMap<String, Map<String, Object>> configs = new SharedMap<>();
+    private SharedMap<String, String> modes = new SharedMap<>();
     private final SortedSet<String> contexts = new TreeSet<>(Set.of(SubjectNames.USUAL_CONTEXT));
     private final Map<String, Integer> highestIds = new TreeMap<>();
     /// For each canonical record key, the other JSON spellings of it in the topic. Each needs its own tombstone,
     /// because compaction compares bytes.
-    private final Map<String, Set<String>> spellings = new HashMap<>();
-    private final Map<Id, List<SubjectVersion>> byId = new HashMap<>();
-    private final Map<UUID, List<SubjectVersion>> byGuid = new HashMap<>();
+    private SharedMap<String, Set<String>> spellings = new SharedMap<>();
+    private VersionIndex<Integer> byId = new VersionIndex<>(each -> List.of(each.id()));
+    private VersionIndex<UUID> byGuid = new VersionIndex<>(each -> List.of(each.guid()));
+    private VersionIndex<Integer> byTextHash = new VersionIndex<>(each -> List.of(each.definition().text().hashCode()));
+    private VersionIndex<String> byReferredSubject = new VersionIndex<>(SubjectVersion::referredSubjects);
     private long size;
 
     private Subjects() {}
 
+    private Subjects(Subjects earlier) {
+        versions = earlier.versions;
+        configs = earlier.configs;
+        modes = earlier.modes;
+        contexts.addAll(earlier.contexts);
+        highestIds.putAll(earlier.highestIds);
+        spellings = earlier.spellings;
+        byId = earlier.byId;
+        byGuid = earlier.byGuid;
+        byTextHash = earlier.byTextHash;
+        byReferredSubject = earlier.byReferredSubject;
+        size = earlier.size;
+    }
+
     public Subjects with(List<SchemaRecord> records) {
         if (records.isEmpty()) return this;
-        var next = new Subjects();
-        next.versions.putAll(versions);
-        next.configs.putAll(configs);
-        next.modes.putAll(modes);
-        next.contexts.addAll(contexts);
-        next.highestIds.putAll(highestIds);
-        next.spellings.putAll(spellings);
+        var next = new Subjects(this);
         for (SchemaRecord each : records) {
             try {
                 next.apply(each);
@@ -64,11 +71,6 @@ public final class Subjects {
                         Printable.of(e.getMessage()));
             }
         }
-        next.all().forEach(each -> {
-            next.byId.computeIfAbsent(new Id(each.context(), each.id()), _ -> new ArrayList<>(1)).add(each);
-            next.byGuid.computeIfAbsent(each.guid(), _ -> new ArrayList<>(1)).add(each);
-            next.size += each.subject().length() + each.definition().size();
-        });
         return next;
     }
 
@@ -83,20 +85,19 @@ public final class Subjects {
             }
             case DELETE_SUBJECT -> {
                 int last = value == null ? 0 : value.number("version");
-                change(subject, each -> each.version() <= last ? each.deleted() : each);
-            }
-            case CLEAR_SUBJECT -> {
-                for (String each : List.copyOf(versions.keySet())) {
-                    if (value != null && SubjectNames.covers(subject, each)) change(each,
-                            it -> it.isDeleted() ? null : it);
+                for (SubjectVersion each : versions(subject, false)) {
+                    if (each.version() <= last) put(subject, each.version(), each.deleted());
                 }
             }
+            case CLEAR_SUBJECT -> {
+                if (value != null) clear(subject);
+            }
             case CONFIG -> {
-                configs.compute(subject, (_, _) -> value == null ? null : settings(value));
+                configs = configs.with(subject, value == null ? null : settings(value));
                 spelt(SchemaRecord.configKey(subject), record);
             }
             case MODE -> {
-                modes.compute(subject, (_, _) -> value == null ? null : value.text("mode"));
+                modes = modes.with(subject, value == null ? null : value.text("mode"));
                 spelt(SchemaRecord.modeKey(subject), record);
             }
             case CONTEXT -> {
@@ -113,25 +114,42 @@ public final class Subjects {
 
     /// @param value null if the version is gone
     private void version(String subject, int number, JsonFields value, long timestampMs) {
-        var changed = new TreeMap<>(versions.getOrDefault(subject, Collections.emptyNavigableMap()));
         if (value == null) {
-            changed.remove(number);
-        } else {
-            String context = SubjectNames.context(subject);
-            // An id counts as given even if the rest cannot be read.
-            highestIds.merge(context, value.number("id"), Math::max);
-            changed.put(number, SubjectVersion.of(subject, number, value, timestampMs));
-            contexts.add(context);
+            put(subject, number, null);
+            return;
         }
-        versions.compute(subject, (_, _) -> changed.isEmpty() ? null : changed);
+        String context = SubjectNames.context(subject);
+        // An id counts as given even if the rest cannot be read.
+        highestIds.merge(context, value.number("id"), Math::max);
+        put(subject, number, SubjectVersion.of(subject, number, value, timestampMs));
+        contexts.add(context);
     }
 
-    /// @param change gives null for a version that is gone
-    private void change(String subject, UnaryOperator<SubjectVersion> change) {
-        var changed = new TreeMap<Integer, SubjectVersion>();
-        for (SubjectVersion each : versions(subject, true)) changed.compute(each.version(),
-                (_, _) -> change.apply(each));
-        versions.compute(subject, (_, _) -> changed.isEmpty() ? null : changed);
+    /// Removes the soft-deleted versions of a subject, a context or the whole registry.
+    private void clear(String scope) {
+        Stream<SubjectVersion> near = SubjectNames.bare(scope).isEmpty() ? all() : of(scope).values();
+        near.filter(each -> each.isDeleted() && SubjectNames.covers(scope, each.subject())).toList()
+                .forEach(each -> put(each.subject(), each.version(), null));
+    }
+
+    /// @param version null if it is gone
+    private void put(String subject, int number, SubjectVersion version) {
+        SubjectVersion before = version(subject, number);
+        SharedMap<Integer, SubjectVersion> changed = of(subject).with(number, version);
+        versions = versions.with(subject, changed.isEmpty() ? null : changed);
+        byId = byId.replacing(before, version);
+        byGuid = byGuid.replacing(before, version);
+        byTextHash = byTextHash.replacing(before, version);
+        byReferredSubject = byReferredSubject.replacing(before, version);
+        size += size(version) - size(before);
+    }
+
+    private static long size(SubjectVersion version) {
+        return version == null ? 0 : version.subject().length() + version.definition().size();
+    }
+
+    private SharedMap<Integer, SubjectVersion> of(String subject) {
+        return Objects.requireNonNullElse(versions.get(subject), NO_VERSIONS);
     }
 
     private static Map<String, Object> settings(JsonFields value) {
@@ -143,71 +161,94 @@ public final class Subjects {
 
     private void spelt(String ours, SchemaRecord record) {
         if (ours.equals(record.key())) return;
-        var others = new HashSet<>(spellings.getOrDefault(ours, Set.of()));
+        var others = new HashSet<>(otherSpellings(ours));
         if (record.value() == null) others.remove(record.key());
         else others.add(record.key());
-        spellings.compute(ours, (_, _) -> others.isEmpty() ? null : others);
+        spellings = spellings.with(ours, others.isEmpty() ? null : others);
+    }
+
+    private Set<String> otherSpellings(String key) {
+        return Objects.requireNonNullElse(spellings.get(key), Set.of());
     }
 
     /// Returns a tombstone for each spelling of a key in the topic.
     public List<SchemaRecord> tombstones(String key) {
-        return Stream.concat(spellings.getOrDefault(key, Set.of()).stream().sorted(), Stream.of(key))
+        return Stream.concat(otherSpellings(key).stream().sorted(), Stream.of(key))
                 .map(each -> new SchemaRecord(each, null)).toList();
     }
 
     /// Returns all versions, including soft-deleted ones, ordered by subject and version.
     public Stream<SubjectVersion> all() {
-        return versions.values().stream().flatMap(each -> each.values().stream());
+        return versions.values().flatMap(SharedMap::values);
     }
 
     public List<String> names(boolean withDeleted) {
-        return versions.keySet().stream().filter(each -> withDeleted || latest(each, false) != null).toList();
+        return versions.keys().filter(each -> withDeleted || latest(each, false) != null).toList();
     }
 
     /// Returns a subject's versions, the oldest first.
     public List<SubjectVersion> versions(String subject, boolean withDeleted) {
-        return versions.getOrDefault(subject, Collections.emptyNavigableMap()).values().stream()
-                .filter(each -> withDeleted || !each.isDeleted()).toList();
+        return of(subject).values().filter(each -> withDeleted || !each.isDeleted()).toList();
+    }
+
+    /// Returns a subject's versions lazily, the newest first.
+    public Stream<SubjectVersion> newestFirst(String subject, boolean withDeleted) {
+        return of(subject).valuesDescending().filter(each -> withDeleted || !each.isDeleted());
     }
 
     /// Returns a subject's latest version, or null if there is none.
     public SubjectVersion latest(String subject, boolean withDeleted) {
-        for (SubjectVersion each : versions.getOrDefault(subject,
-                Collections.emptyNavigableMap()).reversed().values()) {
-            if (withDeleted || !each.isDeleted()) return each;
-        }
-        return null;
+        return newestFirst(subject, withDeleted).findFirst().orElse(null);
     }
 
     /// Returns a version even if it is soft-deleted, or null if there is none.
     public SubjectVersion version(String subject, int number) {
-        return versions.getOrDefault(subject, Collections.emptyNavigableMap()).get(number);
+        return of(subject).get(number);
     }
 
     /// The versions that have an id, the deleted ones too.
     public List<SubjectVersion> withId(String context, int id) {
-        return Collections.unmodifiableList(byId.getOrDefault(new Id(context, id), List.of()));
+        return byId.find(id).filter(each -> each.context().equals(context)).toList();
     }
 
     /// The versions of all contexts that have a GUID, the deleted ones too.
+    ///
+    /// @param guid null finds none
     public List<SubjectVersion> withGuid(UUID guid) {
-        return Collections.unmodifiableList(byGuid.getOrDefault(guid, List.of()));
+        return guid == null ? List.of() : byGuid.find(guid).toList();
+    }
+
+    /// A subject's versions that have exactly this text, the newest first.
+    public List<SubjectVersion> withText(String subject, String text, boolean withDeleted) {
+        return byTextHash.find(text.hashCode(), subject)
+                .filter(each -> (withDeleted || !each.isDeleted()) && each.definition().text().equals(text))
+                .toList().reversed();
+    }
+
+    /// The versions of a context that have exactly this definition, the deleted ones too.
+    public Stream<SubjectVersion> withDefinition(String context, SchemaDefinition definition) {
+        return byTextHash.find(definition.text().hashCode())
+                .filter(each -> each.definition().equals(definition) && each.context().equals(context));
+    }
+
+    /// The versions that refer to some version of a subject, the deleted ones too.
+    public Stream<SubjectVersion> referringTo(String subject) {
+        return byReferredSubject.find(subject);
     }
 
     /// The names under which a mode is set.
     public List<String> scopesWithMode() {
-        return modes.keySet().stream().sorted().toList();
+        return modes.keys().toList();
     }
 
     /// The names under which a config is set.
     public List<String> scopesWithConfig() {
-        return configs.keySet().stream().sorted().toList();
+        return configs.keys().toList();
     }
 
     /// Whether any context has a schema with this id.
     public boolean hasId(int id) {
-        for (String each : highestIds.keySet()) if (byId.containsKey(new Id(each, id))) return true;
-        return false;
+        return byId.find(id).findAny().isPresent();
     }
 
     /// Returns the highest schema id ever assigned or reserved, by context.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -138,6 +139,38 @@ class CandidateTest {
 
         assertRefused(RegistryError.TOO_LARGE, () -> new Candidate(large, new SchemaCache(), "a", sent, false)
                 .register(Candidate.NEXT, Candidate.NEXT));
+    }
+
+    /// Keeps a single schema, and counts how many are parsed.
+    private static SchemaCache counting(AtomicInteger parses) {
+        return new SchemaCache(1, Long.MAX_VALUE, new SchemaCache.Memory() {
+            @Override
+            public boolean add(long bytes) {
+                return parses.incrementAndGet() > 0;
+            }
+
+            @Override
+            public void remove(long bytes) {}
+        });
+    }
+
+    private static SchemaDefinition documented(int number) {
+        return new SchemaDefinition("AVRO", "{\"type\": \"int\", \"note\": " + number + "}", List.of(), null, null);
+    }
+
+    @Test
+    void theVersionsOfASubjectAreNotParsedAgainForEachSchemaThatIsSent() {
+        var parses = new AtomicInteger();
+        SchemaCache cache = counting(parses);
+        Subjects subjects = Subjects.NONE;
+        for (int i = 1; i <= 300; i++) {
+            subjects = subjects.with(new Candidate(subjects, cache, "a", documented(i), false)
+                    .register(Candidate.NEXT, Candidate.NEXT).records());
+        }
+        assertTrue(parses.getAndSet(0) <= 3 * 300);
+
+        assertEquals(1, new Candidate(subjects, cache, "a", documented(1), false).existing(false).version());
+        assertTrue(parses.get() <= 3, parses + " schemas were parsed");
     }
 
     @Test
