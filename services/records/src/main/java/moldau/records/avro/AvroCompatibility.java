@@ -2,6 +2,7 @@ package moldau.records.avro;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.apache.avro.SchemaCompatibility.SchemaIncompatibilityType;
 final class AvroCompatibility {
     private static final int FAULTS_MAX = 100;
     private static final Set<Schema.Type> CONTAINERS = Set.of(Schema.Type.RECORD, Schema.Type.ARRAY, Schema.Type.MAP);
+    private static final Set<Schema.Type> NAMED = Set.of(Schema.Type.RECORD, Schema.Type.ENUM, Schema.Type.FIXED);
 
     /// Where two types stand.
     ///
@@ -34,9 +36,13 @@ final class AvroCompatibility {
         }
     }
 
+    /// An alias or the short name of a union's branch.
+    private record OtherName(Schema.Type type, String name, boolean isAlias) {}
+
     private final List<Conflict> faults = new ArrayList<>();
     private final List<Conflict> changes = new ArrayList<>();
     private final Map<Schema, Set<Schema>> compared = new IdentityHashMap<>();
+    private final Map<Schema, Map<OtherName, Schema>> otherNames = new IdentityHashMap<>();
     private final AvroWriting defaults = new AvroWriting();
     private final Comparison comparison;
 
@@ -65,7 +71,9 @@ final class AvroCompatibility {
         } else if (reader.isUnion()) {
             union(reader, writer, at);
         } else if (reader.getType() != writer.getType() || !CONTAINERS.contains(reader.getType())) {
-            if (isNew) askAvro(reader, writer, at.path);
+            boolean areEnums = reader.getType() == Schema.Type.ENUM && writer.getType() == Schema.Type.ENUM;
+            if (isNew && areEnums) enums(reader, writer, at.path);
+            else if (isNew) askAvro(reader, writer, at.path);
             if (decodes(reader, writer)) meaning(reader, writer, at);
         } else if (isNew) {
             switch (reader.getType()) {
@@ -116,11 +124,9 @@ final class AvroCompatibility {
             compare(reader.getTypes().get(named), writer, at);
             return;
         }
-        List<Schema> alike = reader.getTypes().stream().filter(each -> decodes(each, writer)
-                && (each.getType() != writer.getType() || SchemaCompatibility.schemaNameEquals(each, writer))).toList();
-        if (!alike.isEmpty()) {
-            Schema branch = alike.stream().filter(each -> each.getType() == writer.getType()
-                    && each.getAliases().contains(writer.getFullName())).findFirst().orElse(alike.getFirst());
+        Schema branch = NAMED.contains(writer.getType()) ? renamedBranch(reader, writer)
+                : reader.getTypes().stream().filter(each -> decodes(each, writer)).findFirst().orElse(null);
+        if (branch != null) {
             compare(branch, writer, at);
         } else if (CONTAINERS.contains(writer.getType())) {
             add(at.path, "the reader's union does not contain "
@@ -130,10 +136,38 @@ final class AvroCompatibility {
         }
     }
 
+    /// Returns the branch that has the writer's type as an alias, or else its short name; null if none does.
+    private Schema renamedBranch(Schema union, Schema writer) {
+        Map<OtherName, Schema> branches = otherNames.computeIfAbsent(union, _ -> {
+            var all = new HashMap<OtherName, Schema>();
+            for (Schema each : union.getTypes()) {
+                if (!NAMED.contains(each.getType())) continue;
+                all.putIfAbsent(new OtherName(each.getType(), each.getName(), false), each);
+                each.getAliases().forEach(alias -> all.putIfAbsent(new OtherName(each.getType(), alias, true), each));
+            }
+            return all;
+        });
+        return branches.getOrDefault(new OtherName(writer.getType(), writer.getFullName(), true),
+                branches.get(new OtherName(writer.getType(), writer.getName(), false)));
+    }
+
+    private void names(Schema reader, Schema writer, String path) {
+        if (SchemaCompatibility.schemaNameEquals(reader, writer)) return;
+        add(path + "/name", renamed(reader, writer), SchemaIncompatibilityType.NAME_MISMATCH);
+    }
+
+    /// The time of Avro's own check grows with the square of the symbols.
+    private void enums(Schema reader, Schema writer, String path) {
+        names(reader, writer, path);
+        List<String> missing =
+                writer.getEnumSymbols().stream().filter(each -> !reader.hasEnumSymbol(each)).sorted().toList();
+        if (missing.isEmpty() || reader.hasEnumSymbol(reader.getEnumDefault())) return;
+        add(path + "/symbols", "the reader's enum lacks the symbols " + missing + " and has no default",
+                SchemaIncompatibilityType.MISSING_ENUM_SYMBOLS);
+    }
+
     private void record(Schema reader, Schema writer, String path) {
-        if (!SchemaCompatibility.schemaNameEquals(reader, writer)) {
-            add(path + "/name", renamed(reader, writer), SchemaIncompatibilityType.NAME_MISMATCH);
-        }
+        names(reader, writer, path);
         for (Schema.Field each : reader.getFields()) {
             String at = path + "/fields/" + each.pos();
             Schema.Field written = SchemaCompatibility.lookupWriterField(writer, each);
@@ -151,12 +185,9 @@ final class AvroCompatibility {
     private void askAvro(Schema reader, Schema writer, String path) {
         var result = SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult();
         for (SchemaCompatibility.Incompatibility each : result.getIncompatibilities()) {
-            add(path + each.getLocation().replaceFirst("/$", ""), switch (each.getType()) {
-                case MISSING_ENUM_SYMBOLS ->
-                        "the reader's enum lacks the symbols " + each.getMessage() + " and has no default";
-                case NAME_MISMATCH -> renamed(each.getReaderFragment(), each.getWriterFragment());
-                default -> each.getMessage();
-            }, each.getType());
+            String what = each.getType() == SchemaIncompatibilityType.NAME_MISMATCH
+                    ? renamed(each.getReaderFragment(), each.getWriterFragment()) : each.getMessage();
+            add(path + each.getLocation().replaceFirst("/$", ""), what, each.getType());
         }
     }
 

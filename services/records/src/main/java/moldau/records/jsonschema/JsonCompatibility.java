@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -48,8 +47,10 @@ final class JsonCompatibility {
     /// These make the same schema for the same parts, so that a pair is recognized when it comes again.
     private final Map<Object, JsonKeywords> merged = new IdentityHashMap<>();
     private final Map<SchemaPair, Object> conjunctions = new HashMap<>();
-    /// For each of the reader's lists of choices, its choices by their outlines.
+    /// For each list of choices or parts, its schemas by their outlines.
     private final Map<List<?>, Map<Object, List<Object>>> outlines = new IdentityHashMap<>();
+    /// The values of each of the reader's enums, which may meet thousands of the writer's choices.
+    private final Map<List<?>, Set<Object>> enums = new IdentityHashMap<>();
     /// The writer's choices that are being merged with the schema around them. They may lead back to it.
     private final Set<SchemaPair> open = new HashSet<>();
     /// What was found out about the pair that was looked at last.
@@ -81,7 +82,10 @@ final class JsonCompatibility {
             List<Need> all = needsOf(waiting.poll());
             found.addAll(changes);
             for (Need each : all) {
+                // Proving a known fault again would try all choices of the reader for each of the writer's.
+                boolean isKnown = each.fault != null && found.contains(Conflict.unreadable(each.fault));
                 SchemaPair way = StreamSupport.stream(each.ways.spliterator(), false)
+                        .limit(isKnown ? 1 : Long.MAX_VALUE)
                         .filter(it -> each.fault == null || claims.holds(it)).findFirst().orElse(null);
                 if (way == null && found.add(Conflict.unreadable(each.fault))) faults++;
                 if (way != null && seen.add(way)) waiting.add(way);
@@ -123,8 +127,7 @@ final class JsonCompatibility {
     /// The reader without the parts that the writer has too. Merging the writer's parts would lose some of them.
     private JsonKeywords unmet(JsonKeywords reader, JsonKeywords writer) {
         List<?> parts = reader.list("allOf");
-        List<?> unmet = parts.stream()
-                .filter(part -> writer.list("allOf").stream().noneMatch(each -> sameness.areSame(part, each))).toList();
+        List<?> unmet = parts.stream().filter(part -> !hasSame(writer.list("allOf"), part)).toList();
         return unmet.size() == parts.size() ? reader : reader.with("allOf", unmet);
     }
 
@@ -202,8 +205,12 @@ final class JsonCompatibility {
     private List<?> choicesNotShared(JsonKeywords reader, JsonKeywords writer, String keyword) {
         List<?> choices = writer.list(keyword);
         if (!sameness.areSame(reader.without(keyword).all(), writer.without(keyword).all())) return choices;
-        return choices.stream().filter(each -> alike(reader.list(keyword), outlines(each).getFirst())
-                .stream().noneMatch(other -> sameness.areSame(other, each))).toList();
+        return choices.stream().filter(each -> !hasSame(reader.list(keyword), each)).toList();
+    }
+
+    private boolean hasSame(List<?> schemas, Object wanted) {
+        return !schemas.isEmpty()
+                && alike(schemas, outlines(wanted).getFirst()).stream().anyMatch(it -> sameness.areSame(it, wanted));
     }
 
     /// Returns all choices, after those that look like the writer's schema, so that the first try is mostly the last.
@@ -230,9 +237,10 @@ final class JsonCompatibility {
         properties.replaceAll((_, each) -> JsonSameness.comparable(JsonKeywords.of(each).values()));
         var listed = new HashMap<>(properties);
         listed.values().removeIf(Objects::isNull);
-        Object kind = listed.isEmpty() ? keywords.all().get("title") : listed;
+        Object required = new HashSet<>(keywords.list("required"));
+        Object kind = listed.isEmpty() ? Objects.requireNonNullElse(keywords.all().get("title"), required) : listed;
         return List.of(Arrays.asList(JsonSameness.comparable(keywords.values()), properties, keywords.notes()),
-                Collections.singletonList(kind));
+                List.of(kind));
     }
 
     private void byKeywords(JsonKeywords reader, JsonKeywords writer, String path) {
@@ -280,11 +288,16 @@ final class JsonCompatibility {
             fault(path + ": the reader allows only listed values, but the writer allows any value");
             return;
         }
-        Set<Object> known = allowed.stream().map(JsonSameness::comparable).collect(Collectors.toSet());
+        Set<Object> known = allowed.size() == 1 ? comparable(allowed)
+                : enums.computeIfAbsent(allowed, JsonCompatibility::comparable);
         for (Object value : written) {
             if (known.contains(JsonSameness.comparable(value))) continue;
             fault(path + ": the writer allows " + PlainJson.write(value) + ", but the reader does not");
         }
+    }
+
+    private static Set<Object> comparable(List<?> values) {
+        return values.stream().map(JsonSameness::comparable).collect(Collectors.toSet());
     }
 
     /// @param of what follows `min` and `max` in the keywords
@@ -333,9 +346,10 @@ final class JsonCompatibility {
 
     private void objects(JsonKeywords reader, JsonKeywords writer, String path) {
         sizes(reader, writer, "Properties", path);
+        var alwaysWritten = new HashSet<Object>(writer.list("required"));
         for (Object name : reader.list("required")) {
             boolean hasDefault = JsonKeywords.of(reader.map("properties").get(name)).all().containsKey("default");
-            if (hasDefault || writer.list("required").contains(name)) continue;
+            if (hasDefault || alwaysWritten.contains(name)) continue;
             fault(path + ": the reader requires '" + name + "' and has no default for it, but the writer may omit"
                     + " it");
         }

@@ -18,7 +18,7 @@ final class JsonDialects {
                     Dialects.getDraft7(), Dialects.getDraft201909(), Dialects.getDraft202012())
             .map(draft -> Dialect.builder(draft).unknownKeywordFactory((name, _) -> new AnnotationKeyword(name))
                     .format(new OptionalOffset(new DateTimeFormat())).format(new OptionalOffset(new TimeFormat()))
-                    .build())
+                    .keyword(new RefKeyword()).build())
             .toList());
 
     private JsonDialects() {}

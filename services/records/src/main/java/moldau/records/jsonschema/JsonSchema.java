@@ -55,9 +55,8 @@ public final class JsonSchema implements ParsedSchema {
             throw new IllegalArgumentException("a JSON Schema must be an object, true or false");
         }
         documents = new JsonDocuments(text, references);
-        validator = registry(documents).getSchema(SchemaLocation.of(JsonDocuments.BASE), forValidator(text),
-                InputFormat.JSON);
-        validator.initializeValidators();
+        validator = RefKeyword.loaded(() -> registry(documents)
+                .getSchema(SchemaLocation.of(JsonDocuments.BASE), forValidator(text), InputFormat.JSON));
     }
 
     public static ParsedSchema parse(String text, SequencedMap<String, String> references) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import moldau.base.failure.InputLimit;
 import moldau.records.format.ConnectMetadata;
 import moldau.records.format.DataType;
 import moldau.records.format.DataType.Simple;
@@ -22,6 +23,8 @@ final class JsonSchemaTypes {
 
     private final Map<Object, DataType> found = new IdentityHashMap<>();
     private final Set<DataType> unfinished = new HashSet<>();
+    /// How many types have led to the present one. References can make that far more than the text is deep.
+    private int depth;
 
     Declaration declaration(Object schema) {
         Map<String, Object> notes = annotations(schema);
@@ -38,7 +41,7 @@ final class JsonSchemaTypes {
     private static Map<String, Object> annotations(Object schema) {
         var all = new HashMap<String, Object>();
         Object next = schema;
-        for (int depth = 0; next != null && depth < REFERENCES_MAX; depth++) {
+        for (int followed = 0; next != null && followed < REFERENCES_MAX; followed++) {
             JsonKeywords keywords = JsonKeywords.of(next);
             keywords.all().forEach(all::putIfAbsent);
             List<Object> others = keywords.alternatives();
@@ -70,6 +73,7 @@ final class JsonSchemaTypes {
 
     private DataType of(Object schema) {
         if (found.containsKey(schema)) return found.get(schema);
+        InputLimit.JSON_DEPTH.check(++depth, "a chain of types in the schema");
         // A schema that leads back to itself without an object in between gets no type there.
         found.put(schema, Simple.ANY);
         JsonKeywords keywords = JsonKeywords.of(schema);
@@ -83,6 +87,7 @@ final class JsonSchemaTypes {
         for (Object each : keywords.alternatives()) types.add(of(each));
         boolean isChoice = keywords.list("oneOf").size() + keywords.list("anyOf").size() > 1;
         found.put(schema, merged(DataType.oneOf(types), isChoice));
+        depth--;
         return found.get(schema);
     }
 
@@ -133,7 +138,7 @@ final class JsonSchemaTypes {
         var fields = new DataType.Fields(null, connect(keywords.all()));
         found.put(schema, fields);
         unfinished.add(fields);
-        keywords.map("properties").forEach((name, each) -> fields.add(name, declaration(each)));
+        for (var each : keywords.map("properties").entrySet()) fields.add(each.getKey(), declaration(each.getValue()));
         unfinished.remove(fields);
         return fields;
     }

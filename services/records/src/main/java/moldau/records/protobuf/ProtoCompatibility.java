@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import moldau.records.format.Comparison;
 import moldau.records.format.Conflict;
 import moldau.records.format.ConnectMetadata;
@@ -116,23 +118,25 @@ final class ProtoCompatibility {
             FieldDescriptor named = writer.findFieldByName(each.getName());
             if (named != null && named != written) renumbered(each, each.getNumber(), named.getNumber());
         }
+        Set<OneofDescriptor> keptOneOfs = keptOneOfs(reader, writer);
         for (FieldDescriptor each : writer.getFields()) {
             if (reader.findFieldByNumber(each.getNumber()) != null) continue;
             if (each.isRequired()) add(each, "is required by the writer, but the reader does not have it");
             OneofDescriptor oneOf = each.getRealContainingOneof();
-            if (oneOf != null && reader.getRealOneofs().stream().anyMatch(it -> isSame(it, oneOf))) {
-                add(each, "is missing from the oneof " + oneOf.getName());
-            }
+            if (keptOneOfs.contains(oneOf)) add(each, "is missing from the oneof " + oneOf.getName());
         }
         for (OneofDescriptor each : reader.getRealOneofs()) oneOf(each, writer);
     }
 
-    /// Whether two oneofs have the same name or share a field. A oneof may be renamed, because its name is not
-    /// serialized.
-    private static boolean isSame(OneofDescriptor reader, OneofDescriptor writer) {
-        return reader.getName().equals(writer.getName()) || reader.getFields().stream()
-                .map(each -> writer.getContainingType().findFieldByNumber(each.getNumber()))
-                .anyMatch(each -> each != null && each.getRealContainingOneof() == writer);
+    /// The writer's oneofs that have the name of one of the reader's, or share a field with one. A oneof may be
+    /// renamed, because its name is not serialized.
+    private static Set<OneofDescriptor> keptOneOfs(Descriptor reader, Descriptor writer) {
+        Set<String> names = reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());
+        Predicate<FieldDescriptor> isInOneOf = each -> reader.findFieldByNumber(each.getNumber())
+                instanceof FieldDescriptor read && read.getRealContainingOneof() != null;
+        return writer.getRealOneofs().stream()
+                .filter(each -> names.contains(each.getName()) || each.getFields().stream().anyMatch(isInOneOf))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /// Reports a reader's oneof whose fields the writer may set together, because the reader would keep only the last.

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.InputLimit;
 import moldau.records.format.ConnectMetadata;
 import moldau.records.format.DataType;
 import moldau.records.format.DataType.Simple;
@@ -20,6 +21,8 @@ final class ProtoTypes {
     private final Map<Descriptor, DataType> messages = new HashMap<>();
     private final Map<EnumDescriptor, Map<String, Integer>> enums = new HashMap<>();
     private final ProtoFile file;
+    /// How many types have led to the present one. References can make that far more than the text is deep.
+    private int depth;
 
     ProtoTypes(ProtoFile file) {
         this.file = file;
@@ -33,9 +36,11 @@ final class ProtoTypes {
     DataType of(Descriptor message) {
         if (isWellKnown(message)) return wellKnown(message);
         if (messages.containsKey(message)) return messages.get(message);
+        InputLimit.JSON_DEPTH.check(++depth, "a chain of types in the schema");
         var fields = new DataType.Fields(message.getFullName(), ConnectMetadata.NONE);
         messages.put(message, fields);
         for (FieldDescriptor each : message.getFields()) fields.add(each.getName(), field(each));
+        depth--;
         return fields;
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import moldau.base.failure.InputLimit;
 import moldau.records.format.Comparison;
 import moldau.records.format.Conflict;
 import moldau.records.format.ParsedSchema;
@@ -65,18 +66,62 @@ class JsonEffortTest {
 
     @Test
     void aRegisteredSchemaCanHaveManyLinkedEntities() {
-        ParsedSchema before = SchemaType.JSON.parse(linked(100, "%s", "").replace('\'', '"'), new LinkedHashMap<>());
-        ParsedSchema after = SchemaType.JSON.parse(linked(100, "%s", NOTE).replace('\'', '"'), new LinkedHashMap<>());
+        ParsedSchema before = SchemaType.JSON.parse(linked(3_000, "%s", "").replace('\'', '"'), new LinkedHashMap<>());
+        ParsedSchema after = SchemaType.JSON.parse(linked(3_000, "%s", NOTE).replace('\'', '"'), new LinkedHashMap<>());
         after.checkNew();
 
         assertEquals(List.of(), after.conflicts(before, new Comparison(true, false)));
     }
 
+    private static ParsedSchema chain(int links, String last) {
+        String text = "{'$ref':'#/$defs/1','$defs':{" + joined(links - 1,
+                i -> "'" + (i + 1) + "':{'properties':{'next':{'$ref':'#/$defs/" + (i + 2) + "'}}}") + ",'" + links
+                + "':" + last + "}}";
+        return SchemaType.JSON.parse(text.replace('\'', '"'), new LinkedHashMap<>());
+    }
+
+    @Test
+    void aFaultAtTheEndOfALongChainIsFoundAtOnce() {
+        assertThrows(IllegalArgumentException.class, () -> chain(2_000, "{'pattern':'('}"));
+    }
+
+    @Test
+    void recordsAreWrittenUpToTheLimitOfAChainOfTypes() {
+        assertEquals(2, chain(500, "{}").encode(Map.of(), null).length);
+        assertEquals(InputLimit.JSON_DEPTH.refusal("a chain of types in the schema"),
+                assertThrows(IllegalArgumentException.class, () -> chain(501, "{}").declaration(null)).getMessage());
+    }
+
     @Test
     void allKindsOfAnEventCanGainAProperty() {
         assertEquals(List.of(), conflicts(events(1_000, NOTE), events(1_000, "")));
-        // A refusal has tried each kind of the reader for each of the writer.
-        assertTrue(conflicts(events(200, ""), events(200, NOTE)).getFirst().contains("oneOf"));
+    }
+
+    @Test
+    void aRefusalOfAllKindsOfAnEventGoesOnToTheOtherFaults() {
+        String envelope = "{'properties':{'event':%s,'sender':{'properties':{'id':{'type':'%s'}}}}}";
+
+        List<String> why = conflicts(envelope.formatted(events(2_000, ""), "integer"),
+                envelope.formatted(events(2_000, NOTE), "string"));
+
+        assertTrue(why.getFirst().contains("oneOf"), why.toString());
+        assertTrue(why.getLast().startsWith("#/properties/sender/properties/id:"), why.toString());
+    }
+
+    @Test
+    void kindsThatDifferOnlyInWhatTheyRequireCanGainAProperty() {
+        String kinds = "{'oneOf':[" + joined(2_000, i -> "{" + CLOSED + "{MORE'a" + i + "':{'type':'string'}},"
+                + "'required':['a" + i + "']}") + "]}";
+
+        assertEquals(List.of(), conflicts(kinds.replace("MORE", NOTE), kinds.replace("MORE", "")));
+    }
+
+    @Test
+    void thousandsOfPartsAndOfListedValuesAreCompared() {
+        String parts = "{MORE'allOf':[" + joined(2_000, i -> "{'properties':{'a" + i + "':{'type':'null'}}}") + "]}";
+        assertEquals(List.of(), conflicts(parts.replace("MORE", ""), parts.replace("MORE", "'type':'object',")));
+        assertEquals(List.of(), conflicts("{'enum':[" + joined(5_000, String::valueOf) + "]}",
+                "{'oneOf':[" + joined(5_000, i -> "{'const':" + i + "}") + "]}"));
     }
 
     @Test
