@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.ClusterAdmin;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -91,10 +93,11 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         if (isWhole) times.learn(admin, lags.values().stream().flatMap(List::stream), brokers);
         var rows = new ArrayList<Row>();
         int passed = before == null ? TimeAxis.COUNT : AXIS.between(before.atMs, now);
+        Set<String> described = topics.topics().stream().map(MetadataResponse.Topic::name).collect(Collectors.toSet());
         groups.forEach((name, each) -> {
             // A classic group's assignment also names topics that the caller may not describe.
             List<PartitionLag> visible = lags.get(name).stream()
-                    .filter(lag -> lag.offset() >= 0 || topics.topic(lag.partition().topic()) != null).toList();
+                    .filter(lag -> lag.offset() >= 0 || described.contains(lag.partition().topic())).toList();
             rows.add(row(each.group(), times.added(visible, now), writtenAt, movedOn(known.get(name), passed)));
         });
         for (Row each : known.values()) {

@@ -18,6 +18,9 @@ public final class AclRules {
     /// Finds every rule.
     public static final AclFilter ALL = new AclFilter(ResourceType.ANY, null, PatternType.ANY, null, null,
             AclOperation.ANY, AclPermission.ANY);
+    /// Finds the few rules of the cluster itself.
+    private static final AclFilter OF_CLUSTER = new AclFilter(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME,
+            PatternType.LITERAL, null, null, AclOperation.ANY, AclPermission.ANY);
 
     private AclRules() {}
 
@@ -38,7 +41,7 @@ public final class AclRules {
     /// Whether nodes have an authorizer: without one everybody may do everything.
     public static boolean areObeyed(ClusterAdmin admin) {
         try {
-            find(admin, ALL);
+            find(admin, OF_CLUSTER);
             return true;
         } catch (Refused refused) {
             return refused.code() != Errors.SECURITY_DISABLED;
