@@ -140,11 +140,11 @@ public final class BatchBuilder implements AutoCloseable {
             int keySize = utf8Size(headers.get(i).key());
             size += sizeOf(keySize) + keySize + sizeOf(headers.get(i).value());
         }
+        // This is the room for all of the record.
+        plain.room(sizeOf(size) + size);
         varint(size);
-        // The last varint asks for more room than it takes, which must not double the array of a large record.
-        plain.room(size + Sink.VARLONG_SIZE_MAX);
         plain.int8(0);
-        plain.uvarlong(Varint.zigzag(timestampDelta));
+        plain.uvarlongInRoom(Varint.zigzag(timestampDelta));
         varint(offsetDelta);
     }
 
@@ -178,7 +178,7 @@ public final class BatchBuilder implements AutoCloseable {
     }
 
     private void varint(int value) {
-        plain.uvarlong(Integer.toUnsignedLong(Varint.zigzag(value)));
+        plain.uvarlongInRoom(Integer.toUnsignedLong(Varint.zigzag(value)));
     }
 
     private static int sizeOf(int value) {

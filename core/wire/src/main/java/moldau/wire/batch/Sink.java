@@ -38,17 +38,16 @@ final class Sink {
     ///
     /// @return where they go in [#array]
     int room(int count) {
-        long needed = (long) size + count;
-        if (needed > bytes.length) {
-            if (needed > SIZE_MAX) {
-                throw new IllegalStateException(
-                    "batch of " + needed + " bytes: at most " + SIZE_MAX);
-            }
-            long larger = Math.max(needed, 2L * bytes.length);
-            if (needed <= fullSize) larger = Math.min(larger, fullSize);
-            bytes = Arrays.copyOf(bytes, (int) Math.min(SIZE_MAX, larger));
-        }
+        if (count > bytes.length - size) grow((long) size + count);
         return size;
+    }
+
+    /// This is apart from [#room], which the JIT compiler copies into every write.
+    private void grow(long needed) {
+        if (needed > SIZE_MAX) throw new IllegalStateException("batch of " + needed + " bytes: at most " + SIZE_MAX);
+        long larger = Math.max(needed, 2L * bytes.length);
+        if (needed <= fullSize) larger = Math.min(larger, fullSize);
+        bytes = Arrays.copyOf(bytes, (int) Math.min(SIZE_MAX, larger));
     }
 
     /// Counts bytes that were put by hand into the room made.
@@ -76,6 +75,11 @@ final class Sink {
     /// A number of 64 bits, unsigned, 7 bits a byte.
     void uvarlong(long value) {
         room(VARLONG_SIZE_MAX);
+        uvarlongInRoom(value);
+    }
+
+    /// As [#uvarlong], for a caller that has made [#room].
+    void uvarlongInRoom(long value) {
         long left = value;
         while ((left & ~0x7fL) != 0) {
             bytes[size++] = (byte) (left | 0x80);

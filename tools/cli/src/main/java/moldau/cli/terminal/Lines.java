@@ -9,14 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 
 /// Lines of an input, as bytes: what they mean is the reader's. Ends are `\n` or `\r\n`, or what the reader says.
 /// A text that has no `\n` at all has `\r` as its line ends.
 public final class Lines {
     private static final int READ_BYTES = 64 * 1024;
     private static final int PEEK_BYTES = READ_BYTES / 2;
-    /// Far more than a record may have by default, and little enough for the heap to hold a few copies.
-    private static final int LINE_BYTES_MAX = (int) Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+    private static final int LINE_BYTES_MAX = InputLimit.LINE.max();
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long LOW_BITS = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
@@ -77,8 +77,8 @@ public final class Lines {
         return -1;
     }
 
-    /// Compares eight bytes at a time, because the JDK has no search in a byte array. Subtracting 1 from each byte of a
-    /// word sets the high bit of its first zero.
+    /// Compares eight bytes at a time: subtracting 1 from each byte of a word sets the high bit of its first zero. The
+    /// JDK has no search in a byte array, and that of a string is four times as slow until it is fully compiled.
     private int find(byte wanted, int from) {
         long pattern = (wanted & 0xff) * LOW_BITS;
         int at = from;
@@ -142,9 +142,7 @@ public final class Lines {
 
     private Failure tooLong() {
         String what = isOfText ? "line " + number : delimiter.length == 0 ? "the input" : "record " + number;
-        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
-                        what + " is longer than " + (LINE_BYTES_MAX >> 20) + " MiB, which is too much for one record")
-                .hint("if that is intended", "raise max.request.size, and the heap with KAFKA_HEAP_OPTS");
+        return InputLimit.LINE.failure(what).hint("if that is intended", "raise max.request.size too");
     }
 
     /// Waits until the input goes on or ends, and returns the start of what has arrived, without consuming it.

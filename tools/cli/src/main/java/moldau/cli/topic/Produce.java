@@ -30,9 +30,6 @@ import moldau.records.input.JsonOptions;
 
 /// `moldau produce TOPIC [file...]`: each line becomes an event.
 public final class Produce {
-    /// Files come faster than keys are pressed: four times the default.
-    private static final String BATCH_BYTES = "65536";
-
     private Produce() {}
 
     public static int run(Terminal terminal, List<String> words) {
@@ -72,8 +69,8 @@ public final class Produce {
         long bytes = bytes(files);
         Encodings encodings = Encodings.of(terminal, given, cluster, topic);
         Map<String, String> settings = settings(given);
-        cluster.prefer("batch.size", BATCH_BYTES);
         cluster.awaitTopic(topic);
+        Batching.prefer(cluster, topic, bytes);
         try (var opened = new InputFiles(terminal); Producer producer = cluster.producer(settings);
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
             Supplier<TopicRules> rules =

@@ -41,6 +41,7 @@ final class Accumulator {
     /// Of the record before, as most producers write to one topic.
     private Leaders.Topic lastTopic;
     private Map<Integer, BatchQueue> lastLanes;
+    private BatchQueue lastLane;
     /// Null while no thread waits.
     private CountDownLatch change;
     /// See [#takeToCompress].
@@ -177,14 +178,16 @@ final class Accumulator {
         if (topic != lastTopic) {
             lastTopic = topic;
             lastLanes = lanes.computeIfAbsent(topic.name(), _ -> new HashMap<>());
+            lastLane = null;
         }
-        Map<Integer, BatchQueue> ofTopic = lastLanes;
-        int partition = partitioning.of(event, topic, ofTopic, size);
-        BatchQueue lane = ofTopic.get(partition);
+        int partition = partitioning.of(event, topic, lastLanes, size);
+        if (lastLane != null && lastLane.partition() == partition) return lastLane;
+        BatchQueue lane = lastLanes.get(partition);
         if (lane == null) {
             lane = new BatchQueue(topic.name(), partition);
-            ofTopic.put(partition, lane);
+            lastLanes.put(partition, lane);
         }
+        lastLane = lane;
         return lane;
     }
 
@@ -206,20 +209,10 @@ final class Accumulator {
         boolean isFull = lane.filling != null && lane.filling.plainSize() + recordSize > lane.batchBytes(limits);
         if (isFull) lane.seal();
         boolean opens = lane.filling == null;
-        if (opens) {
-            if (!lane.isListed) busy.computeIfAbsent(lane.topic(), _ -> new TreeMap<>()).put(lane.partition(), lane);
-            lane.isListed = true;
-            BatchBuilder builder = builders.take();
-            lane.filling = new ProducerBatch(lane, builder, nowNanos.getAsLong());
-            builder.growUpTo(lane.batchBytes(limits));
-            lane.filling.turn = turn;
-            alive.add(lane.filling);
-        }
+        if (opens) open(lane, turn);
         ProducerBatch batch = lane.filling;
         assert batch.turn == turn : "records of two transactions in a batch of " + lane;
         batch.recordBytesMax = Math.max(batch.recordBytesMax, size);
-        // Behind several that wait it will be filled; else most batches are small.
-        if (opens && lane.ready.size() > 1) batch.expect(lane.batchBytes(limits));
         int sizeBefore = batch.plainSize();
         batch.append(event, timestampMs, receipt);
         partitioning.took(batch.plainSize() - sizeBefore);
@@ -234,6 +227,18 @@ final class Accumulator {
             toCompress = lane.ready.getLast();
         }
         return Added.FILLS;
+    }
+
+    private void open(BatchQueue lane, long turn) {
+        if (!lane.isListed) busy.computeIfAbsent(lane.topic(), _ -> new TreeMap<>()).put(lane.partition(), lane);
+        lane.isListed = true;
+        BatchBuilder builder = builders.take();
+        lane.filling = new ProducerBatch(lane, builder, nowNanos.getAsLong());
+        builder.growUpTo(lane.batchBytes(limits));
+        lane.filling.turn = turn;
+        alive.add(lane.filling);
+        // Behind several that wait it will be filled; else most batches are small.
+        if (lane.ready.size() > 1) lane.filling.expect(lane.batchBytes(limits));
     }
 
     private void countSlack(ProducerBatch batch) {

@@ -35,8 +35,13 @@ final class Partitioning {
 
     /// Where records without a key go for now, and how many bytes went there.
     private static final class Sticky {
+        final String topic;
         int partition = -1;
         long bytes = Integer.MAX_VALUE;
+
+        Sticky(String topic) {
+            this.topic = topic;
+        }
     }
 
     /// @param racks returns a broker's rack by its id
@@ -69,12 +74,14 @@ final class Partitioning {
     /// @param lanes the batch queues of the topic's partitions that have been written to
     /// @param size an upper bound of the record's size
     int of(Event event, Leaders.Topic topic, Map<Integer, BatchQueue> lanes, int size) {
+        Sticky before = latest;
         latest = null;
         if (event.partition() >= 0) return event.partition();
         if (event.key() != null && !ignoresKeys && !inTurns) {
             return Murmur2.partition(event.key(), topic.partitions());
         }
-        Sticky here = sticky.computeIfAbsent(event.topic(), _ -> new Sticky());
+        boolean isSameTopic = before != null && before.topic.equals(event.topic());
+        Sticky here = isSameTopic ? before : sticky.computeIfAbsent(event.topic(), Sticky::new);
         if (inTurns) {
             here.partition = withLeader(topic, (here.partition + 1) % topic.partitions());
         } else if (here.bytes + size > batchBytes || here.partition >= topic.partitions()) {
