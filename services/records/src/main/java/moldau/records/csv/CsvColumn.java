@@ -31,11 +31,17 @@ final class CsvColumn {
     /// How cells are parsed. With `ANY`, they decide that themselves.
     enum Kind { TEXT, NUMBER, BOOLEAN, STRUCTURE, ANY }
 
-    private record Cell(long line, String text) {}
+    private record Cell(long line, String text) {
+        Cell(long line, CsvCell cell) {
+            this(line, cell.toString());
+        }
+    }
 
     final String name;
     private final FieldType declared;
     private final Kind declaredKind;
+    /// Whether the schema leaves the type open, as for a record that contains itself, and Protobuf's `Struct`.
+    private final boolean isOpen;
     private long numbers;
     private long booleans;
     private long texts;
@@ -62,6 +68,7 @@ final class CsvColumn {
     CsvColumn(String name, FieldType declared) {
         this.name = name;
         this.declared = declared;
+        this.isOpen = declared != UNDECLARED && declared.type() == ValueType.Simple.UNKNOWN;
         List<Kind> kinds = declared.type().branches().stream().map(CsvColumn::kindOf).distinct().toList();
         this.declaredKind = kinds.size() == 1 ? kinds.getFirst() : Kind.ANY;
     }
@@ -80,42 +87,57 @@ final class CsvColumn {
         return declaredKind;
     }
 
-    void see(long line, String text) {
+    void see(long line, CsvCell text) {
         if (declaredKind != Kind.ANY && declaredKind != Kind.NUMBER) return;
         // Further cells cannot change that such a column is text.
         if (declaredKind == Kind.ANY && texts > 1 && numbers == 0) return;
-        String cell = plain(text);
-        if (cell.isEmpty() || MISSING.contains(cell)) return;
-        if (NumberText.notFinite(cell) != null || isBareExponent(cell)) {
-            hasNumberOrWord = true;
+        CsvCell cell = plain(text);
+        if (cell.isEmpty()) return;
+        boolean hasSeparator = cell.contains('.') || cell.contains(',');
+        boolean withPoint = Notation.POINT.accepts(cell);
+        boolean withComma = hasSeparator ? Notation.COMMA.accepts(cell) : withPoint;
+        if (withPoint || withComma) {
+            numbers++;
+            hasOrdinaryNumber |= !text.startsWith('(') && !text.endsWith('-');
+            if (groups.see(cell) && firstGrouped == null) firstGrouped = new Cell(line, cell);
+            if (!withComma && onlyWithPoint == null) onlyWithPoint = new Cell(line, cell);
+            if (!withPoint && onlyWithComma == null) onlyWithComma = new Cell(line, cell);
+            if (withPoint && withComma && hasSeparator && ambiguous == null) ambiguous = new Cell(line, cell);
+        } else if (cell.isWord("true") || cell.isWord("false")) {
+            booleans++;
+        } else if (!seeWord(line, text, cell.toString())) {
             return;
         }
-        boolean withPoint = Notation.POINT.accepts(cell);
-        boolean hasSeparator = cell.indexOf('.') >= 0 || cell.indexOf(',') >= 0;
-        boolean withComma = hasSeparator ? Notation.COMMA.accepts(cell) : withPoint;
-        hasOrdinaryNumber |= (withPoint || withComma) && !text.startsWith("(") && !text.endsWith("-");
         hasOnlyAddresses = hasOnlyAddresses && ADDRESS.matcher(cell).matches();
         hasOnlyGrades = hasOnlyGrades && isGrade(text);
-        hasTrailingMinus |= text.endsWith("-");
-        if ((withPoint || withComma) && groups.see(cell) && firstGrouped == null) firstGrouped = new Cell(line, cell);
-        if (withPoint || withComma) numbers++;
-        else if (isBoolean(cell)) booleans++;
-        else if (texts++ == 0) firstText = new Cell(line, text);
-        if (withPoint && !withComma && onlyWithPoint == null) onlyWithPoint = new Cell(line, cell);
-        if (withComma && !withPoint && onlyWithComma == null) onlyWithComma = new Cell(line, cell);
-        if (withPoint && withComma && hasSeparator && ambiguous == null) ambiguous = new Cell(line, cell);
+        hasTrailingMinus |= text.endsWith('-');
+    }
+
+    /// Sees a cell that is neither a number nor a boolean.
+    ///
+    /// @return whether it is a text in any column
+    private boolean seeWord(long line, CsvCell text, String word) {
+        if (MISSING.contains(word)) return false;
+        if (NumberText.notFinite(word) != null || isBareExponent(word)) {
+            hasNumberOrWord = true;
+            return false;
+        }
+        if (texts++ == 0) firstText = new Cell(line, text);
+        return true;
     }
 
     /// Normalizes a cell for number parsing: full-width digits, accounting negatives and, in declared numbers, padding.
-    private String plain(String text) {
-        String cell = text.strip();
+    private CsvCell plain(CsvCell text) {
+        CsvCell cell = text.strip();
         if (cell.isEmpty()) return cell;
-        if (isFullWidth(cell.charAt(0))) cell = Normalizer.normalize(cell, Normalizer.Form.NFKC);
-        if (cell.charAt(0) == '(' || cell.charAt(cell.length() - 1) == '-') {
-            Matcher negative = BOOKED_NEGATIVE.matcher(cell);
-            if (negative.matches()) cell = "-" + negative.group(negative.group(1) == null ? 2 : 1);
-        }
+        if (isFullWidth(cell.charAt(0))) cell = CsvCell.of(Normalizer.normalize(cell, Normalizer.Form.NFKC));
+        if (cell.startsWith('(') || cell.endsWith('-')) cell = withLeadingMinus(cell);
         return declaredKind == Kind.NUMBER ? withoutPadding(cell) : cell;
+    }
+
+    private static CsvCell withLeadingMinus(CsvCell cell) {
+        Matcher negative = BOOKED_NEGATIVE.matcher(cell);
+        return negative.matches() ? CsvCell.of("-" + negative.group(negative.group(1) == null ? 2 : 1)) : cell;
     }
 
     private static boolean isFullWidth(char each) {
@@ -123,19 +145,20 @@ final class CsvColumn {
     }
 
     /// A plus sign and leading zeros are harmless where a schema asks for a number.
-    private static String withoutPadding(String cell) {
+    private static CsvCell withoutPadding(CsvCell cell) {
         boolean isNegative = cell.charAt(0) == '-';
         int start = isNegative || cell.charAt(0) == '+' ? 1 : 0;
         int last = start + NumberText.digitsAt(cell, start) - 1;
         if (last < start) return cell;
         int first = start;
         while (first < last && cell.charAt(first) == '0') first++;
-        if (!isNegative) return cell.substring(first);
-        return first == start ? cell : "-" + cell.substring(first);
+        if (isNegative && first == start) return cell;
+        CsvCell unsigned = cell.subSequence(first, cell.length());
+        return isNegative ? CsvCell.of("-" + unsigned) : unsigned;
     }
 
     /// A grade such as `1-` is also a negative number, as accountants write it.
-    private static boolean isGrade(String text) {
+    private static boolean isGrade(CsvCell text) {
         boolean isOneDigit = text.length() == 1 || text.length() == 2 && text.charAt(1) == '-';
         return isOneDigit && text.charAt(0) >= '1' && text.charAt(0) <= '6';
     }
@@ -143,10 +166,6 @@ final class CsvColumn {
     /// Such a cell is a number as polars writes it, or an id.
     private static boolean isBareExponent(String cell) {
         return cell.indexOf('e') > 0 && BARE_EXPONENT.matcher(cell).matches();
-    }
-
-    private static boolean isBoolean(String cell) {
-        return cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false");
     }
 
     private boolean isNumeric() {
@@ -221,27 +240,31 @@ final class CsvColumn {
         return declared.isRequired() && declared.isNullable();
     }
 
-    /// The cell as [PlainJson] represents values; null if it is empty.
-    Object value(long line, String text) {
-        // A record that contains itself, and Protobuf's `Struct`, have no type.
-        boolean isOpen = declared != UNDECLARED && declared.type() == ValueType.Simple.UNKNOWN;
-        if (isOpen && ExportedCell.structure(text) instanceof Object structure) return structure;
+    /// Whether the cell is a number that JSON can have as it stands, so that it need not be parsed and printed.
+    boolean isJsonNumber(CsvCell cell) {
+        return kind == Kind.NUMBER && declaredKind == Kind.ANY && notation.keepsSpelling(cell);
+    }
+
+    /// The cell as [PlainJson] represents values, except that a text is the cell itself; null if it is empty.
+    Object value(long line, CsvCell text) {
+        if (isOpen && ExportedCell.structure(text.toString()) instanceof Object structure) return structure;
         if (kind == Kind.TEXT) {
             return text.isEmpty() && (!declared.isRequired() || declared.isNullable()) ? null : text;
         }
-        String cell = kind == Kind.NUMBER ? plain(text) : text.strip();
+        CsvCell cell = kind == Kind.NUMBER ? plain(text) : text.strip();
+        if (cell.isEmpty()) return null;
         // Very long digit strings normally count as ids, but a schema may declare an unsigned number or a decimal.
         boolean isNumber = kind == Kind.NUMBER && (notation.accepts(cell) || notation.acceptsAnyLength(cell));
         if (isNumber) return asDeclared(notation.parse(cell));
-        if (kind == Kind.BOOLEAN && (cell.equalsIgnoreCase("true") || cell.equals("1"))) return true;
-        if (kind == Kind.BOOLEAN && (cell.equalsIgnoreCase("false") || cell.equals("0"))) return false;
-        if (cell.isEmpty() || MISSING.contains(cell)) return null;
-        if (kind == Kind.NUMBER && NumberText.notFinite(cell) instanceof Double it) return it.isNaN() ? null : it;
-        return structure(line, cell);
+        if (kind == Kind.BOOLEAN && (cell.isWord("true") || cell.length() == 1 && cell.startsWith('1'))) return true;
+        if (kind == Kind.BOOLEAN && (cell.isWord("false") || cell.length() == 1 && cell.startsWith('0'))) return false;
+        return otherValue(line, cell.toString());
     }
 
-    /// Reads a cell that is no text, number, boolean or missing value.
-    private Object structure(long line, String cell) {
+    /// Reads a cell that is neither a text, a finite number nor a boolean.
+    private Object otherValue(long line, String cell) {
+        if (MISSING.contains(cell)) return null;
+        if (kind == Kind.NUMBER && NumberText.notFinite(cell) instanceof Double it) return it.isNaN() ? null : it;
         if (kind != Kind.STRUCTURE) throw misfit(line, cell, kind == Kind.NUMBER ? "a number" : "true or false");
         try {
             return PlainJson.readRecord(cell);

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
-import moldau.base.Utf8Text;
+import moldau.base.failure.Failure;
 import moldau.client.Event;
 import moldau.records.csv.CsvColumn.Kind;
 import moldau.records.format.FieldType;
@@ -38,13 +37,18 @@ public final class CsvFile {
     private static final List<String> NOT_FIELDS =
             List.of(CsvColumns.TIMESTAMP, CsvColumns.PARTITION, CsvColumns.OFFSET, CsvColumns.KEY, CsvColumns.VALUE);
 
+    /// The fields that a row of an export names in `_nulls` and `_nonfinite`.
+    private record Named(Set<?> nulls, Set<?> nonfinite) {
+        static final Named NONE = new Named(Set.of(), Set.of());
+    }
+
     private final CsvText text;
     private final CsvOptions options;
     private final CsvLayout layout;
     private final List<String> names;
     private final LooseNames looseNames;
-    private final List<CsvColumn> columns = new ArrayList<>();
-    private final List<ExportedColumn> exported = new ArrayList<>();
+    private final CsvColumn[] columns;
+    private final ExportedColumn[] exported;
     private final boolean isExport;
     /// Whether the first column of an export is the index that pandas writes without a name.
     private final boolean hasIndex;
@@ -76,7 +80,7 @@ public final class CsvFile {
         this.looseNames = new LooseNames(names);
         this.offsetIndex = names.indexOf(CsvColumns.OFFSET);
         this.isExport = offsetIndex >= 0;
-        this.hasIndex = isExport && layout.header().cells().getFirst().isEmpty();
+        this.hasIndex = isExport && layout.header().text(0).isEmpty();
         this.keepsReturns = isExport || text.endsLinesWithFeed();
         this.nonfiniteIndex = isExport ? names.indexOf(CsvColumns.NONFINITE) : -1;
         this.partitionIndex = isExport ? names.indexOf(CsvColumns.PARTITION) : -1;
@@ -94,15 +98,18 @@ public final class CsvFile {
         options.textColumns().forEach(each -> texts.set(index(each, null)));
         var inSchema = new LooseNames(schema.keySet());
         var fields = new HashSet<String>();
-        for (String each : names) {
+        this.columns = new CsvColumn[names.size()];
+        this.exported = new ExportedColumn[names.size()];
+        for (int i = 0; i < columns.length; i++) {
+            String each = names.get(i);
             String field = Objects.requireNonNullElse(alike(each, inSchema), each);
             if (!fields.add(field)) {
                 throw InputProblems.of("two columns stand for the field " + InputProblems.quoted(field));
             }
-            boolean isText = texts.get(columns.size()) || !isField(each);
+            boolean isText = texts.get(i) || !isField(each);
             FieldType declared = isText ? CsvColumn.TEXT : schema.getOrDefault(field, CsvColumn.UNDECLARED);
-            columns.add(new CsvColumn(field, declared));
-            exported.add(new ExportedColumn());
+            columns[i] = new CsvColumn(field, declared);
+            exported[i] = new ExportedColumn();
         }
     }
 
@@ -139,16 +146,16 @@ public final class CsvFile {
 
     private void settleTypes(Consumer<String> notice) throws IOException {
         var first = new ArrayList<CsvRow>(1);
-        boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.size() > 1;
-        Set<String> known = new HashSet<>(names);
+        boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.length > 1;
+        Set<CsvCell> known = names.stream().map(CsvCell::of).collect(Collectors.toSet());
         CsvRow last = eachRow(row -> {
             if (isLayoutGuessed) refuseOtherHeader(row, known);
             if (first.isEmpty()) first.add(row);
             see(row);
         });
         if (hasIndex) notice.accept("the first column has no name, and is left out as the index of a data frame");
-        for (int i = 0; i < columns.size(); i++) {
-            if (exported.get(i).notice(names.get(i)) instanceof String mixed) notice.accept(mixed);
+        for (int i = 0; i < columns.length; i++) {
+            if (exported[i].notice(names.get(i)) instanceof String mixed) notice.accept(mixed);
         }
         if (last != null && isLayoutGuessed) {
             refuseUnits(first.getFirst());
@@ -157,21 +164,21 @@ public final class CsvFile {
         Notation given = options.decimal() == 0 ? null : Notation.of(options.decimal());
         // Where commas separate the cells, a point is the decimal separator, unless a column casts doubt on that.
         boolean isPointDecimal = layout.separator() == ','
-                && columns.stream().noneMatch(each -> each.provenNotation() == Notation.COMMA);
+                && Arrays.stream(columns).noneMatch(each -> each.provenNotation() == Notation.COMMA);
         for (CsvColumn each : columns) each.settle(given, isPointDecimal, notice);
         if (last != null && isLayoutGuessed) refuseSums(last);
     }
 
     private void see(CsvRow row) {
         for (int i : fieldIndexes) {
-            if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cell(i));
-            else if (columns.get(i).declaredKind() == Kind.ANY) exported.get(i).see(text(row, i), hasTextMark(row, i));
+            if (!showsItsType(row, i)) columns[i].see(row.line(), row.cell(i));
+            else if (columns[i].declaredKind() == Kind.ANY) exported[i].see(text(row, i), hasTextMark(row, i));
         }
     }
 
     /// Quotes mark a text in an export, unless a program has saved it with quotes around every cell.
     private boolean isQuotedAsText(CsvRow row, int index) {
-        return isExport && row.quoted().get(index) && !row.quoted().get(offsetIndex);
+        return isExport && row.cell(index).isQuoted() && !row.cell(offsetIndex).isQuoted();
     }
 
     /// Whether this cell of an export is typed by its own syntax rather than by its column. If a spreadsheet has saved
@@ -180,8 +187,8 @@ public final class CsvFile {
     private boolean showsItsType(CsvRow row, int index) {
         if (!isExport || texts.get(index)) return false;
         String cell = text(row, index);
-        if (layout.separator() != ',' && !row.quoted().get(index) && !ExportedCell.isStructure(cell)) return false;
-        return switch (columns.get(index).declaredKind()) {
+        if (layout.separator() != ',' && !row.cell(index).isQuoted() && !ExportedCell.isStructure(cell)) return false;
+        return switch (columns[index].declaredKind()) {
             case ANY -> true;
             case TEXT -> cell.isEmpty() && isQuotedAsText(row, index);
             // Some schemas store a decimal as an object.
@@ -194,7 +201,7 @@ public final class CsvFile {
     public String reading() {
         var byType = new LinkedHashMap<String, List<String>>();
         for (int i : fieldIndexes) {
-            byType.computeIfAbsent(columns.get(i).type(), _ -> new ArrayList<>()).add(columns.get(i).name);
+            byType.computeIfAbsent(columns[i].type(), _ -> new ArrayList<>()).add(columns[i].name);
         }
         String types = isExport && !hasSchema ? "; types as exported" : byType.entrySet().stream()
                 .map(each -> "; " + each.getKey() + ": " + Printable.escape(String.join(", ", each.getValue())))
@@ -203,17 +210,18 @@ public final class CsvFile {
     }
 
     private void refuseUnits(CsvRow first) {
-        boolean hasNumber = first.cells().stream().anyMatch(each -> each.matches("[-+]?\\d.*"));
+        boolean hasNumber = first.texts().stream().anyMatch(each -> each.matches("[-+]?\\d.*"));
         // A dash also stands for a quantity without a unit.
-        boolean hasOnlyDashes = first.cells().stream().allMatch(each -> each.isBlank() || each.equals("-"));
-        if (hasNumber || !hasOnlyDashes && columns.stream().noneMatch(each -> each.hasUnitIn(first.line()))) return;
+        boolean hasOnlyDashes = first.texts().stream().allMatch(each -> each.isBlank() || each.equals("-"));
+        boolean hasUnit = Arrays.stream(columns).anyMatch(each -> each.hasUnitIn(first.line()));
+        if (hasNumber || !hasOnlyDashes && !hasUnit) return;
         throw InputProblems.at(first.line(), "the row has text where the other rows have numbers, so it seems to name"
                         + " units or to be a second header; remove it")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
     }
 
     private void refuseTotals(CsvRow last) {
-        String label = last.cells().stream().filter(each -> !each.isBlank()).findFirst().orElseThrow();
+        String label = last.texts().stream().filter(each -> !each.isBlank()).findFirst().orElseThrow();
         if (!CsvTotals.isLabel(label)) return;
         throw InputProblems.at(last.line(), "the last row begins with " + InputProblems.quoted(label)
                         + ", so it seems to be a sum of the others; remove it")
@@ -221,7 +229,7 @@ public final class CsvFile {
     }
 
     private void refuseSums(CsvRow last) throws IOException {
-        var totals = new CsvTotals(columns, last);
+        var totals = new CsvTotals(List.of(columns), last);
         if (totals.isSuspect()) eachRow(totals::see);
         String column = totals.summedColumn();
         if (column == null) return;
@@ -232,12 +240,12 @@ public final class CsvFile {
 
     /// Rejects a row that looks like a different header. If files with different columns were concatenated, the later
     /// rows would get the wrong field names.
-    private void refuseOtherHeader(CsvRow row, Set<String> known) {
-        int count = row.cells().size();
-        for (String each : row.cells()) {
-            if (!known.contains(Utf8Text.withoutMark(each)) && --count <= names.size() / 2) return;
+    private void refuseOtherHeader(CsvRow row, Set<CsvCell> known) {
+        int count = row.count();
+        for (int i = 0; i < row.count(); i++) {
+            if (!known.contains(row.cell(i).withoutMark()) && --count <= names.size() / 2) return;
         }
-        if (row.cells().stream().distinct().count() < count) return;
+        if (row.texts().stream().distinct().count() < count) return;
         throw InputProblems.at(row.line(), "the row seems to be another header, with other columns than the first")
                 .hint("to import files with different columns", "name each of them: --csv FILE FILE")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
@@ -249,14 +257,8 @@ public final class CsvFile {
         try (var rows = new CsvRows(text, layout.separator(), true, keepsReturns)) {
             if (isExport) rows.keepSpacesUnlessIn(offsetIndex);
             for (CsvRow row; (row = rows.next()) != null; ) {
-                if (row.line() <= layout.header().line() || repeatsHeader(row)) continue;
-                if (row.cells().size() < names.size() || row.width() > names.size()) {
-                    int count = row.width() > names.size() ? row.width() : row.cells().size();
-                    throw InputProblems.at(row.line(), "the row has " + count + (count == 1 ? " cell" : " cells")
-                                    + ", but there are " + names.size() + " column names")
-                            .hint("cells are separated by", InputProblems.quoted(String.valueOf(layout.separator())))
-                            .hint("the row begins with", InputProblems.quoted(row.cells().getFirst()));
-                }
+                if (row.line() <= layout.header().line() || row.repeats(layout.header())) continue;
+                if (row.count() < names.size() || row.width() > names.size()) throw wrongWidth(row);
                 reader.accept(row);
                 last = row;
             }
@@ -264,19 +266,19 @@ public final class CsvFile {
         return last;
     }
 
-    /// Files that were joined have their header several times, and perhaps a byte-order mark before it.
-    private boolean repeatsHeader(CsvRow row) {
-        List<String> header = layout.header().cells();
-        return header.size() > 1 && row.cells().size() == header.size()
-                && Utf8Text.withoutMark(row.cell(0)).equals(header.getFirst())
-                && row.cells().subList(1, header.size()).equals(header.subList(1, header.size()));
+    private Failure wrongWidth(CsvRow row) {
+        int count = row.width() > names.size() ? row.width() : row.count();
+        return InputProblems.at(row.line(), "the row has " + count + (count == 1 ? " cell" : " cells")
+                        + ", but there are " + names.size() + " column names")
+                .hint("cells are separated by", InputProblems.quoted(String.valueOf(layout.separator())))
+                .hint("the row begins with", InputProblems.quoted(row.text(0)));
     }
 
     /// Reads the rows again, in their order.
     ///
     /// @param isTyped whether a record that is made of cells has them as a map, for a serializer, instead of as JSON
     public void forEach(boolean isTyped, Consumer<InputRecord> reader) throws IOException {
-        var json = new ObjectBytes(columns.stream().map(each -> each.name).toList());
+        var json = new ObjectBytes(Arrays.stream(columns).map(each -> each.name).toList());
         eachRow(row -> {
             byte[] whole = whole(row, valueIndex);
             boolean isTombstone = isTombstone(row, whole);
@@ -297,12 +299,12 @@ public final class CsvFile {
     }
 
     private int partition(CsvRow row) {
-        String cell = partitionIndex < 0 ? "" : row.cell(partitionIndex);
+        String cell = partitionIndex < 0 ? "" : row.text(partitionIndex);
         return cell.length() <= PARTITION_DIGITS_MAX && NumberText.isDigits(cell) ? Integer.parseInt(cell) : Event.ANY;
     }
 
     private String text(CsvRow row, int index) {
-        return isExport ? CsvLine.original(row.cell(index)) : row.cell(index);
+        return isExport ? CsvLine.original(row.text(index)) : row.text(index);
     }
 
     /// Returns a cell as the bytes of a record's key or value. In an export, quotes distinguish empty from null.
@@ -316,7 +318,7 @@ public final class CsvFile {
 
     /// A tombstone deletes its key from a compacted topic, so an empty row is one only if the user says so.
     private boolean isTombstone(CsvRow row, byte[] whole) {
-        if (whole != null) return isExport && row.cell(valueIndex).equals(ExportedBytes.TOMBSTONE);
+        if (whole != null) return isExport && row.text(valueIndex).equals(ExportedBytes.TOMBSTONE);
         if (!options.emptyIsTombstone() && !isExport || !isEmpty(row)) return false;
         if (options.emptyIsTombstone()) return true;
         throw InputProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
@@ -337,39 +339,55 @@ public final class CsvFile {
     }
 
     private byte[] asJson(CsvRow row, ObjectBytes json) {
+        Named named = named(row);
         json.begin();
-        eachField(row, json);
+        for (int i : fieldIndexes) {
+            if (!isExport && columns[i].isJsonNumber(row.cell(i))) {
+                json.number(i, row.cell(i));
+                continue;
+            }
+            Object value = field(row, i, named);
+            if (value instanceof CsvCell text) json.text(i, text);
+            else if (value != null || keepsNull(row, i, named)) json.value(i, value);
+        }
         return json.end();
     }
 
     private Map<String, Object> asMap(CsvRow row) {
+        Named named = named(row);
         Map<String, Object> fields = LinkedHashMap.newLinkedHashMap(fieldIndexes.length);
-        eachField(row, (value, index) -> fields.put(columns.get(index).name, value));
+        for (int i : fieldIndexes) {
+            Object value = field(row, i, named);
+            if (value instanceof CsvCell text) fields.put(columns[i].name, text.toString());
+            else if (value != null || keepsNull(row, i, named)) fields.put(columns[i].name, value);
+        }
         return fields;
     }
 
-    /// @param taker gets each field that the row has, with the index of its column
-    private void eachField(CsvRow row, ObjIntConsumer<Object> taker) {
-        Set<?> nulls = listed(row, nullsIndex);
-        Set<?> nonfinite = listed(row, nonfiniteIndex);
-        for (int i : fieldIndexes) {
-            boolean isNull = nulls.contains(names.get(i)) && row.cell(i).isEmpty() && !isQuotedAsText(row, i);
-            Object value = isNull ? null : field(row, i, nonfinite.contains(names.get(i)));
-            // A field that is left out gets the schema's default.
-            boolean isKept = value != null || isNull || !hasSchema && !isExport || columns.get(i).needsNull();
-            if (isKept) taker.accept(value, i);
-        }
+    /// A field that is left out gets the schema's default.
+    private boolean keepsNull(CsvRow row, int index, Named named) {
+        return !hasSchema && !isExport || columns[index].needsNull() || wasNull(row, index, named);
+    }
+
+    private boolean wasNull(CsvRow row, int index, Named named) {
+        return row.cell(index).isEmpty() && named.nulls.contains(names.get(index)) && !isQuotedAsText(row, index);
+    }
+
+    private Object field(CsvRow row, int index, Named named) {
+        if (!isExport) return columns[index].value(row.line(), row.cell(index));
+        return wasNull(row, index, named) ? null
+                : exportedField(row, index, named.nonfinite.contains(names.get(index)));
     }
 
     /// @param wasNonfinite whether the field was NaN or infinite when it was exported. pandas saves NaN as nothing.
-    private Object field(CsvRow row, int index, boolean wasNonfinite) {
+    private Object exportedField(CsvRow row, int index, boolean wasNonfinite) {
         String cell = text(row, index);
-        CsvColumn column = columns.get(index);
-        boolean isNumber = wasNonfinite || isExport && column.declaredKind() == Kind.NUMBER;
+        CsvColumn column = columns[index];
+        boolean isNumber = wasNonfinite || column.declaredKind() == Kind.NUMBER;
         if (wasNonfinite && cell.isEmpty()) return Double.NaN;
         if (isNumber && NumberText.notFinite(cell) instanceof Double number) return number;
-        return showsItsType(row, index) ? column.asDeclared(exported.get(index).value(cell, hasTextMark(row, index)))
-                : column.value(row.line(), isExport ? ExportedCell.text(cell) : cell);
+        return showsItsType(row, index) ? column.asDeclared(exported[index].value(cell, hasTextMark(row, index)))
+                : column.value(row.line(), CsvCell.of(ExportedCell.text(cell)));
     }
 
     /// Whether the row has no fields. This checks the raw cells, because a schema can turn an empty cell into `""`.
@@ -377,15 +395,20 @@ public final class CsvFile {
         if (!listed(row, nullsIndex).isEmpty() || !listed(row, nonfiniteIndex).isEmpty()) return false;
         for (int i : fieldIndexes) {
             boolean isAlsoPart = !isExport && (i == keyIndex || i == timeIndex);
-            if (!isAlsoPart && (!row.cell(i).isEmpty() || isQuotedAsText(row, i))) return false;
+            if (!isAlsoPart && (!row.text(i).isEmpty() || isQuotedAsText(row, i))) return false;
         }
         return true;
+    }
+
+    private Named named(CsvRow row) {
+        if (nullsIndex < 0 && nonfiniteIndex < 0) return Named.NONE;
+        return new Named(listed(row, nullsIndex), listed(row, nonfiniteIndex));
     }
 
     /// The names of the fields that the column `_nulls` or `_nonfinite` lists.
     private Set<?> listed(CsvRow row, int index) {
         String cell = index < 0 ? "" : text(row, index);
-        if (cell.isEmpty()) return Collections.emptySet();
+        if (cell.isEmpty()) return Set.of();
         if (ExportedCell.value(cell, false) instanceof List<?> list) return new HashSet<>(list);
         throw InputProblems.at(row.line(), names.get(index) + " must be a list of names in JSON");
     }
@@ -402,11 +425,11 @@ public final class CsvFile {
     /// Whether quotes or an apostrophe mark the cell as a string. The string `-5` is exported with a leading
     /// apostrophe, so that spreadsheets do not run it as a formula, and the number -5 without one.
     private boolean hasTextMark(CsvRow row, int index) {
-        return isQuotedAsText(row, index) || row.cell(index).startsWith("'");
+        return isQuotedAsText(row, index) || row.text(index).startsWith("'");
     }
 
     private long timestampMs(CsvRow row) {
-        String cell = timeIndex < 0 ? "" : row.cell(timeIndex).strip();
+        String cell = timeIndex < 0 ? "" : row.text(timeIndex).strip();
         if (!cell.isEmpty()) return options.times().timestampMs(row.line(), timePlace, cell);
         if (options.timeColumn() == null || options.allowsMissing()) return Event.NOW;
         throw InputProblems.lacking(row.line(), timePlace);

@@ -35,14 +35,14 @@ record CsvLayout(char separator, CsvRow header) {
         if (separator == 0) separator = detectSeparator(text, options.headerLine());
         int firstLine = Math.max(options.headerLine(), declared == 0 ? 1 : 2);
         if (!options.names().isEmpty()) {
-            return new CsvLayout(separator, new CsvRow(firstLine - 1, options.names(), null));
+            return new CsvLayout(separator, CsvRow.of(firstLine - 1, options.names()));
         }
         List<CsvRow> sample = sample(text, separator, firstLine);
         if (options.headerLine() > 0 && (sample.isEmpty() || sample.getFirst().line() != options.headerLine())) {
             throw InputProblems.at(options.headerLine(), "--header-line names this line, but no row begins in it");
         }
         if (sample.isEmpty()) return null;
-        if (sample.getFirst().cells().getFirst().startsWith("```")) {
+        if (sample.getFirst().text(0).startsWith("```")) {
             throw InputProblems.at(sample.getFirst().line(),
                     "this is the fence of a code block in Markdown, and no CSV; remove it, and the closing one");
         }
@@ -59,11 +59,11 @@ record CsvLayout(char separator, CsvRow header) {
         long bestCount = 0;
         for (char each : SEPARATORS.toCharArray()) {
             List<CsvRow> rows = sample(text, each, firstLine);
-            long count = rows.stream().filter(row -> row.cells().size() > 1 && !hasStrayQuote(row))
-                    .collect(Collectors.groupingBy(row -> row.cells().size(), Collectors.counting()))
+            long count = rows.stream().filter(row -> row.count() > 1 && !hasStrayQuote(row))
+                    .collect(Collectors.groupingBy(row -> row.count(), Collectors.counting()))
                     .entrySet().stream().map(Map.Entry::getValue).max(Comparator.naturalOrder()).orElse(0L);
             // A file of one column may have this character in a few of its texts.
-            if (count > bestCount && (count > 1 || rows.size() == 1 || rows.getFirst().cells().size() > 1)) {
+            if (count > bestCount && (count > 1 || rows.size() == 1 || rows.getFirst().count() > 1)) {
                 best = each;
                 bestCount = count;
             }
@@ -73,8 +73,8 @@ record CsvLayout(char separator, CsvRow header) {
 
     /// Whether the row looks as if a quoted cell was split at the wrong character.
     private static boolean hasStrayQuote(CsvRow row) {
-        for (int i = 0; i < row.cells().size(); i++) {
-            if (!row.quoted().get(i) && STRAY_QUOTE.matcher(row.cell(i)).find()) return true;
+        for (int i = 0; i < row.count(); i++) {
+            if (!row.cell(i).isQuoted() && STRAY_QUOTE.matcher(row.text(i)).find()) return true;
         }
         return false;
     }
@@ -86,7 +86,7 @@ record CsvLayout(char separator, CsvRow header) {
             for (CsvRow row; sample.size() < SAMPLE_ROWS && chars < SAMPLE_CHARS && (row = rows.next()) != null; ) {
                 if (row.line() < firstLine) continue;
                 sample.add(row);
-                chars += row.cells().stream().mapToInt(String::length).sum();
+                chars += row.texts().stream().mapToInt(String::length).sum();
             }
         } catch (Failure unreadable) {
             // With a wrong separator the rest may be unreadable. With the right one, reading all rows reports it.
@@ -101,21 +101,21 @@ record CsvLayout(char separator, CsvRow header) {
         CsvRow doubtful = null;
         for (CsvRow row : sample) {
             // The fields of an export may have any names.
-            if (row.cells().contains(CsvColumns.OFFSET)) return row;
-            boolean isComment = row.cells().getFirst().matches("(?s)#(\\s.*)?") && row.filled() != usual;
+            if (row.texts().contains(CsvColumns.OFFSET)) return row;
+            boolean isComment = row.text(0).matches("(?s)#(\\s.*)?") && row.filled() != usual;
             if (isComment) continue;
             // Data frames leave the name of their index column empty.
-            int named = row.filled() + (row.cells().getFirst().isEmpty() ? 1 : 0);
+            int named = row.filled() + (row.text(0).isEmpty() ? 1 : 0);
             if (usual > 1 && row.filled() <= Math.max(1, usual / 2)) {
                 // A spreadsheet pads a title to the width of the table, but fills only one cell, or one after a label.
-                boolean isTitle = row.filled() == 1 && named < usual && !row.cells().getFirst().matches("\\d+")
-                        || row.cells().getFirst().endsWith(":");
-                if (!isTitle && doubtful == null && row.cells().size() >= usual) doubtful = row;
+                boolean isTitle = row.filled() == 1 && named < usual && !row.text(0).matches("\\d+")
+                        || row.text(0).endsWith(":");
+                if (!isTitle && doubtful == null && row.count() >= usual) doubtful = row;
                 continue;
             }
             if (doubtful != null) throw titleOrHeader(doubtful, row);
             if (named < usual) throw noHeader(row, "it has " + row.filled() + " names for " + usual + " columns");
-            for (String each : row.cells()) {
+            for (String each : row.texts()) {
                 if (!NUMBER_OR_TIME.matcher(each).matches()) continue;
                 throw noHeader(row, InputProblems.quoted(each) + " looks like data");
             }
@@ -129,28 +129,28 @@ record CsvLayout(char separator, CsvRow header) {
     /// Whether a full-width row is more likely a title than the header. In a file with numeric columns, a wrong guess
     /// is caught later, when the real header is rejected as a row of units. With only text columns, it is not.
     private static boolean isTitleAbove(CsvRow row, List<CsvRow> below) {
-        if (below.size() < 2 || row.cells().size() < 2) return false;
-        if (!below.getFirst().cells().stream().allMatch(each -> each.matches("\\D+"))) return false;
+        if (below.size() < 2 || row.count() < 2) return false;
+        if (!below.getFirst().texts().stream().allMatch(each -> each.matches("\\D+"))) return false;
         long next = below.getFirst().line();
         boolean standsApart = next > row.line() + 1 && below.get(1).line() == next + 1
-                && row.cells().stream().noneMatch(each -> each.contains("\n"));
-        boolean isLabel = row.cells().getFirst().endsWith(":") && !row.cells().getLast().endsWith(":");
+                && row.texts().stream().noneMatch(each -> each.contains("\n"));
+        boolean isLabel = row.text(0).endsWith(":") && !row.texts().getLast().endsWith(":");
         boolean onlyNextHasNames = hasOnlyNames(below.getFirst()) && below.size() > 2 && !hasOnlyNames(row)
-                && below.stream().skip(1).flatMap(each -> each.cells().stream()).noneMatch(NAME.asMatchPredicate());
-        return standsApart || isLabel || onlyNextHasNames || row.cells().stream().anyMatch(DATED.asPredicate());
+                && below.stream().skip(1).flatMap(each -> each.texts().stream()).noneMatch(NAME.asMatchPredicate());
+        return standsApart || isLabel || onlyNextHasNames || row.texts().stream().anyMatch(DATED.asPredicate());
     }
 
     private static boolean hasOnlyNames(CsvRow row) {
-        return row.cells().stream().allMatch(NAME.asMatchPredicate());
+        return row.texts().stream().allMatch(NAME.asMatchPredicate());
     }
 
     /// The largest number of filled cells among the rows that have the most common number of cells.
     private static int usualFilling(List<CsvRow> sample) {
-        int size = sample.stream().collect(Collectors.groupingBy(row -> row.cells().size(), Collectors.counting()))
+        int size = sample.stream().collect(Collectors.groupingBy(row -> row.count(), Collectors.counting()))
                 .entrySet().stream()
                 .max(Map.Entry.<Integer, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
                 .orElseThrow().getKey();
-        return sample.stream().filter(row -> row.cells().size() == size).mapToInt(CsvRow::filled).max().orElseThrow();
+        return sample.stream().filter(row -> row.count() == size).mapToInt(CsvRow::filled).max().orElseThrow();
     }
 
     private static Failure titleOrHeader(CsvRow row, CsvRow next) {
@@ -170,7 +170,7 @@ record CsvLayout(char separator, CsvRow header) {
     List<String> names() {
         var names = new ArrayList<String>();
         var seen = new HashSet<String>();
-        for (String cell : header.cells().subList(0, header.width())) {
+        for (String cell : header.texts().subList(0, header.width())) {
             String name = cell.isBlank() ? "column" + (names.size() + 1) : CsvLine.original(cell.strip());
             if (!seen.add(name)) {
                 throw InputProblems.at(Math.max(1, header.line()),

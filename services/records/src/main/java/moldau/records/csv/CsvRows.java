@@ -6,10 +6,8 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Arrays;
 import java.util.Iterator;
-import java.util.List;
 import moldau.base.failure.Failure;
 import moldau.base.failure.InputLimit;
 import moldau.records.input.InputProblems;
@@ -19,6 +17,7 @@ import moldau.records.value.NumberText;
 final class CsvRows implements Closeable {
     /// FastCSV holds a cell with its doubled quotes, and reads ahead of it. A wrong separator makes one cell of a row.
     private static final int BUFFER_CHARS_MAX = InputLimit.CSV_ROW.max() + (64 << 10);
+    private static final int BLOCK_CHARS = 4 << 10;
     /// FastCSV tells a full buffer from a misplaced quote only by its message.
     private static final String FULL_BUFFER = "The maximum buffer size";
     private static final String QUOTING = "a cell with quotes begins and ends with \", and each \" within it is doubled";
@@ -45,8 +44,8 @@ final class CsvRows implements Closeable {
         try (var rows = new CsvRows(text, NO_SEPARATOR, false, true)) {
             rows.cells.keepsAllSpaces = true;
             CsvRow first = rows.next();
-            boolean isDeclared = first != null && first.line() == 1 && first.cells().getFirst().matches("sep=[^\"]");
-            return isDeclared ? first.cells().getFirst().charAt("sep=".length()) : 0;
+            boolean isDeclared = first != null && first.line() == 1 && first.text(0).matches("sep=[^\"]");
+            return isDeclared ? first.text(0).charAt("sep=".length()) : 0;
         }
     }
 
@@ -89,8 +88,12 @@ final class CsvRows implements Closeable {
         private final boolean isStrict;
         private final boolean keepsReturns;
         private boolean keepsAllSpaces;
-        private List<String> texts = List.of();
-        private BitSet quoted;
+        /// The cells of the row so far.
+        private CsvCell[] row = new CsvCell[1];
+        private int count;
+        /// Where the texts of the next cells go.
+        private char[] block = new char[0];
+        private int blockUsed;
         private long chars;
         /// See [#keepSpacesUnlessIn]; -1 if spaces are never kept.
         private int neverPadded = -1;
@@ -111,8 +114,8 @@ final class CsvRows implements Closeable {
 
         @Override
         protected void handleBegin(long line) {
-            texts = new ArrayList<>(texts.size());
-            quoted = new BitSet();
+            row = new CsvCell[Math.max(1, count)];
+            count = 0;
             chars = 0;
         }
 
@@ -122,22 +125,44 @@ final class CsvRows implements Closeable {
             if (index >= InputLimit.CSV_COLUMNS.max()) throw exceeding(InputLimit.CSV_COLUMNS);
             if (isStrict && length > InputLimit.CSV_CELL.max()) throw exceeding(InputLimit.CSV_CELL);
             if (chars > (isStrict ? InputLimit.CSV_ROW.max() : BUFFER_CHARS_MAX)) throw exceeding(InputLimit.CSV_ROW);
-            var text = new String(buffer, from, length);
-            source.check(line(), text);
+            CsvCell cell = copy(buffer, from, length, isQuoted);
+            if (count == row.length) row = Arrays.copyOf(row, 2 * count);
+            row[count++] = cell;
+        }
+
+        private CsvCell copy(char[] buffer, int from, int length, boolean isQuoted) {
+            if (block.length - blockUsed < length) {
+                block = new char[Math.max(length, BLOCK_CHARS)];
+                blockUsed = 0;
+            }
+            char[] target = block;
+            int start = blockUsed;
+            boolean isSuspect = false;
+            for (int i = 0; i < length; i++) {
+                char each = buffer[from + i];
+                target[start + i] = each;
+                if (each <= '\r' || each == CsvText.REPLACEMENT) isSuspect = true;
+            }
+            blockUsed += length;
+            var cell = new CsvCell(target, start, length, isQuoted);
+            return isSuspect ? checked(cell) : cell;
+        }
+
+        private CsvCell checked(CsvCell cell) {
+            source.check(line(), cell);
+            if (keepsReturns || !cell.contains('\r')) return cell;
             // A line break within a cell is the same whichever system has saved the file.
-            boolean hasReturn = isQuoted && !keepsReturns && text.indexOf('\r') >= 0;
-            texts.add(hasReturn ? text.replace("\r\n", "\n").replace('\r', '\n') : text);
-            if (isQuoted) quoted.set(index);
+            return CsvCell.of(cell.toString().replace("\r\n", "\n").replace('\r', '\n'), cell.isQuoted());
         }
 
         @Override
         protected CsvRow buildRecord() {
-            boolean keepsSpaces = keepsAllSpaces || neverPadded >= 0 && neverPadded < texts.size()
-                    && NumberText.isDigits(texts.get(neverPadded));
-            for (int i = 0; i < texts.size() && !keepsSpaces; i++) {
-                if (!quoted.get(i)) texts.set(i, texts.get(i).strip());
+            boolean keepsSpaces = keepsAllSpaces
+                    || neverPadded >= 0 && neverPadded < count && NumberText.isDigits(row[neverPadded]);
+            for (int i = 0; i < count && !keepsSpaces; i++) {
+                if (!row[i].isQuoted()) row[i] = row[i].strip();
             }
-            return new CsvRow(line(), texts, quoted);
+            return new CsvRow(line(), count == row.length ? row : Arrays.copyOf(row, count));
         }
     }
 }

@@ -14,6 +14,9 @@ import moldau.records.input.InputProblems;
 
 /// A CSV file as text, in the encoding that its byte-order mark names, or else in the given one.
 final class CsvText {
+    /// Stands for bytes that are no text in their encoding.
+    static final char REPLACEMENT = '\ufffd';
+
     private final Path file;
     private final Charset charset;
     /// Whether the replacement characters that were read are the file's own.
@@ -29,12 +32,12 @@ final class CsvText {
     }
 
     /// Refuses a cell that was no text. FastCSV reads invalid bytes as the replacement character.
-    void check(long line, String cell) {
-        if (cell.indexOf(0) >= 0) {
+    void check(long line, CsvCell cell) {
+        if (cell.contains('\0')) {
             throw InputProblems.ofEncoding(
                     InputProblems.at(line, "there is a zero byte, so this is no text in " + charset));
         }
-        if (hasReplacements || cell.indexOf('\ufffd') < 0) return;
+        if (hasReplacements || !cell.contains(REPLACEMENT)) return;
         hasReplacements = charset.name().startsWith("UTF") && isValid();
         if (hasReplacements) return;
         throw InputProblems.ofEncoding(InputProblems.at(line, "the text is not valid " + charset))

@@ -38,7 +38,7 @@ final class CsvTotals {
     }
 
     private static boolean isMarked(CsvRow row, int index) {
-        String cell = row.cells().get(index);
+        String cell = row.text(index);
         return index == 0 && cell.isBlank() || WITHIN_LABEL.matcher(cell).find();
     }
 
@@ -67,7 +67,7 @@ final class CsvTotals {
     }
 
     private BigDecimal number(CsvRow row, int index) {
-        return columns.get(index).value(row.line(), row.cells().get(index)) instanceof BigDecimal number ? number
+        return columns.get(index).value(row.line(), row.cell(index)) instanceof BigDecimal number ? number
                 : BigDecimal.ZERO;
     }
 }

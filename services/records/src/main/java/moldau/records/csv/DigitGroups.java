@@ -25,11 +25,11 @@ final class DigitGroups {
 
     /// @param cell a number in one of the notations
     /// @return whether its digits are in groups
-    boolean see(String cell) {
+    boolean see(CsvCell cell) {
         if (isAmount) return false;
         cells++;
         int digits = 0;
-        for (int i = 0; i < cell.length(); i++) if (Character.isDigit(cell.charAt(i))) digits++;
+        for (int i = 0; i < cell.length(); i++) if (cell.charAt(i) >= '0' && cell.charAt(i) <= '9') digits++;
         digitsMin = Math.min(digitsMin, digits);
         digitsMax = Math.max(digitsMax, digits);
         if (digits == cell.length()) return false;

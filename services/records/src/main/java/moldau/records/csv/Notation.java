@@ -17,6 +17,8 @@ enum Notation {
     /// A whole number of more digits is an id.
     private static final int DIGITS_MAX = 19;
     private static final int PLACES_MAX = 30;
+    /// `BigDecimal` prints 0.0000001 as 1E-7.
+    private static final int PLACES_WITHOUT_EXPONENT = 6;
     private static final int GROUP_DIGITS = 3;
     private static final int GROUPS_MAX = 5;
 
@@ -33,8 +35,8 @@ enum Notation {
     }
 
     /// Whether the cell is a number such as `-12`, `1,234.5`, `.5`, `1.5e3` or `2e-05`.
-    boolean accepts(String cell) {
-        int start = cell.startsWith("-") || !cell.isEmpty() && cell.charAt(0) == MINUS ? 1 : 0;
+    boolean accepts(CsvCell cell) {
+        int start = cell.startsWith('-') || cell.startsWith(MINUS) ? 1 : 0;
         int digits = NumberText.digitsAt(cell, start);
         boolean beginsWithZero = digits > 0 && cell.charAt(start) == '0';
         if (digits > DIGITS_MAX || digits > 1 && beginsWithZero) return false;
@@ -47,7 +49,7 @@ enum Notation {
         return end > wholeEnd || NumberText.digitsAt(cell, end + 1) == 0;
     }
 
-    private int groupsEnd(String cell, int start) {
+    private int groupsEnd(CsvCell cell, int start) {
         int end = start;
         for (int groups = 0; groups < GROUPS_MAX; groups++) {
             if (end == cell.length() || !isGrouping(cell.charAt(end))) break;
@@ -62,16 +64,28 @@ enum Notation {
     }
 
     /// Whether it is a number without separators of thousands, for a column that is known to hold numbers.
-    boolean acceptsAnyLength(String cell) {
-        int start = cell.startsWith("-") ? 1 : 0;
+    boolean acceptsAnyLength(CsvCell cell) {
+        int start = cell.startsWith('-') ? 1 : 0;
         int digits = NumberText.digitsAt(cell, start);
         if (digits == 0 || digits > NumberText.DIGITS_MAX) return false;
         int end = NumberText.fractionEnd(cell, start + digits, decimal, NumberText.DIGITS_MAX);
         return end == cell.length() || NumberText.endsWithExponentAt(cell, end);
     }
 
+    /// Whether [#parse] would give a number that is printed as the cell stands. Exponents and many zeros after the
+    /// point are spelled anew, and `-0` loses its sign.
+    boolean keepsSpelling(CsvCell cell) {
+        int start = cell.startsWith('-') ? 1 : 0;
+        int digits = NumberText.digitsAt(cell, start);
+        if (digits == 0 || digits > DIGITS_MAX) return false;
+        boolean beginsWithZero = cell.charAt(start) == '0';
+        if (beginsWithZero && cell.length() > 1 && (digits > 1 || start > 0)) return false;
+        int placesMax = this == COMMA ? 0 : beginsWithZero ? PLACES_WITHOUT_EXPONENT : PLACES_MAX;
+        return NumberText.fractionEnd(cell, start + digits, decimal, placesMax) == cell.length();
+    }
+
     /// Parses a cell that is a valid number in this notation.
-    BigDecimal parse(String cell) {
+    BigDecimal parse(CsvCell cell) {
         var plain = new char[cell.length()];
         int length = 0;
         for (int i = 0; i < cell.length(); i++) {
@@ -79,6 +93,6 @@ enum Notation {
             if (each >= '0' && each <= '9') plain[length++] = each;
             else if (!isGrouping(each)) plain[length++] = each == decimal ? '.' : each == MINUS ? '-' : each;
         }
-        return PlainJson.number(new String(plain, 0, length));
+        return PlainJson.number(plain, 0, length);
     }
 }

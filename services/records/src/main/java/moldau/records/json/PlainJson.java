@@ -169,7 +169,8 @@ public final class PlainJson {
         return number(parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength());
     }
 
-    private static BigDecimal number(char[] chars, int from, int length) {
+    /// As [#number(String)], for a part of an array.
+    public static BigDecimal number(char[] chars, int from, int length) {
         var number = new BigDecimal(chars, from, length);
         if (number.signum() == 0 && number.scale() > 0 && chars[from] == '-') number = new NegativeZero(number);
         if (Math.abs((long) number.scale()) <= EXPONENT_MAX) return number;

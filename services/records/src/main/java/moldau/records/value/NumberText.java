@@ -22,8 +22,8 @@ public final class NumberText {
     }
 
     /// Whether [#finite] reads the text.
-    public static boolean isFinite(String text) {
-        int start = text.startsWith("-") ? 1 : 0;
+    public static boolean isFinite(CharSequence text) {
+        int start = !text.isEmpty() && text.charAt(0) == '-' ? 1 : 0;
         int digits = digitsAt(text, start);
         if (digits == 0 || digits > DIGITS_MAX + 1 || digits > 1 && text.charAt(start) == '0') return false;
         int end = fractionEnd(text, start + digits, '.', DIGITS_MAX);
@@ -32,26 +32,26 @@ public final class NumberText {
     }
 
     /// How many of the digits 0 to 9 follow each other from this index on.
-    public static int digitsAt(String text, int start) {
+    public static int digitsAt(CharSequence text, int start) {
         int end = start;
         while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') end++;
         return end - start;
     }
 
     /// Whether the text is one or more of the digits 0 to 9.
-    public static boolean isDigits(String text) {
+    public static boolean isDigits(CharSequence text) {
         return !text.isEmpty() && digitsAt(text, 0) == text.length();
     }
 
     /// The index behind the decimal separator at `start` and its digits; `start` if there is no such fraction.
-    public static int fractionEnd(String text, int start, char separator, int placesMax) {
+    public static int fractionEnd(CharSequence text, int start, char separator, int placesMax) {
         if (start == text.length() || text.charAt(start) != separator) return start;
         int places = digitsAt(text, start + 1);
         return places == 0 || places > placesMax ? start : start + 1 + places;
     }
 
     /// Whether the rest of the text is an exponent, such as `e5` or `E-05`.
-    public static boolean endsWithExponentAt(String text, int start) {
+    public static boolean endsWithExponentAt(CharSequence text, int start) {
         if (start + 1 >= text.length() || text.charAt(start) != 'e' && text.charAt(start) != 'E') return false;
         int first = text.charAt(start + 1) == '-' || text.charAt(start + 1) == '+' ? start + 2 : start + 1;
         int digits = digitsAt(text, first);
