@@ -2,22 +2,18 @@ package moldau.sql;
 
 import java.io.StringWriter;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import moldau.records.format.NamedRecord;
 import moldau.records.format.TimeValue;
 import moldau.records.format.ValueTree;
 import moldau.records.json.PlainJson;
 import moldau.sql.SqlType.Simple;
 import tools.jackson.core.JsonGenerator;
 
-/// Spells values as their [SqlType#carrier] takes them. A value fits its type, which [TypeSurvey] has found from the
-/// same records. Thread-safe.
+/// Spells values as their [SqlType#carrier] takes them. A value fits its type, which [TypeSurvey] has checked.
+/// Thread-safe.
 final class Cells {
     private static final Pattern NAN_FIELD = Pattern.compile("\"([^\"]*+)\"\\s*:\\s*\"?NaN\\b");
     /// Values that have data as their names must not fill the heap.
@@ -36,45 +32,39 @@ final class Cells {
         return text;
     }
 
-    /// @param value as in a [ValueTree], which may be changed
-    /// @return null, a `Boolean`, a `Long`, a `Double`, or the UTF-8 of a text
-    Object of(SqlType type, Object value) {
-        if (value == null) return null;
-        Object cell = type.isNested() ? json(carried(type, value)) : carried(type, value);
-        return cell instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : cell;
-    }
-
-    private Object carried(SqlType type, Object value) {
-        if (value == null) return null;
+    /// Returns what turns a value of a type that is not nested into a `Boolean`, a `Long`, a `Double` or a `String`.
+    /// The value is as in a [ValueTree], is not null, and may be changed.
+    UnaryOperator<Object> spelling(SqlType type) {
         return switch (type) {
-            case Simple.BOOLEAN, Simple.BIGINT -> value;
-            case Simple.JSON -> json(ValueTree.spelled(value));
-            case Simple.VARCHAR -> ValueTree.spelled(value);
-            case SqlType.SomeTimes _ -> ValueTree.spelled(value);
-            case SqlType.Real _ -> real(type, (Number) value);
-            case SqlType.Decimal _ -> value instanceof TimeValue span ? seconds(span).toPlainString()
+            case Simple.BOOLEAN, Simple.BIGINT -> value -> value;
+            case Simple.JSON -> value -> json(ValueTree.spelled(value));
+            case Simple.VARCHAR -> Cells::text;
+            case SqlType.SomeTimes _ -> Cells::text;
+            case SqlType.Real _ -> value -> real(type, (Number) value);
+            case SqlType.Counted(SqlType.Decimal(int _, int scale)) -> value -> units(value, scale);
+            case SqlType.Counted _ -> value -> micros(timeOf(value));
+            case SqlType.Decimal _ -> value -> value instanceof TimeValue span ? seconds(span).toPlainString()
                     : value instanceof BigDecimal number ? number.toPlainString() : value.toString();
-            case Simple _ -> time(value instanceof String text ? TimeValue.parse(text) : (TimeValue) value);
-            case SqlType.ListOf list -> ((List<?>) value).stream().map(each -> carried(list.element(), each)).toList();
-            case SqlType.MapOf map -> {
-                var entries = new LinkedHashMap<Object, Object>((Map<?, ?>) value);
-                entries.replaceAll((_, each) -> carried(map.element(), each));
-                yield entries;
-            }
-            case SqlType.Struct struct -> members(struct, (Map<?, ?>) value);
+            case Simple _ -> value -> time(timeOf(value));
+            case SqlType.ListOf _, SqlType.MapOf _, SqlType.Struct _ -> throw new AssertionError(type);
         };
     }
 
-    private Map<String, Object> members(SqlType.Struct struct, Map<?, ?> fields) {
-        var members = new LinkedHashMap<String, Object>();
-        if (fields instanceof NamedRecord record && struct.members().containsKey(NamedRecord.TYPE_FIELD)) {
-            members.put(NamedRecord.TYPE_FIELD, record.name());
-        }
-        fields.forEach((field, each) -> {
-            SqlType.Member member = struct.members().get(field);
-            members.put(member.name(), carried(member.type(), each));
-        });
-        return members;
+    private static Object text(Object value) {
+        return value instanceof String ? value : ValueTree.spelled(value);
+    }
+
+    private static long units(Object value, int scale) {
+        BigDecimal number = value instanceof Long whole ? BigDecimal.valueOf(whole) : (BigDecimal) value;
+        return number.movePointRight(scale).longValue();
+    }
+
+    private static TimeValue timeOf(Object value) {
+        return value instanceof String text ? TimeValue.parse(text) : (TimeValue) value;
+    }
+
+    private static long micros(TimeValue time) {
+        return time.seconds() * 1_000_000 + time.nanos() / 1_000;
     }
 
     private Double real(SqlType type, Number number) {

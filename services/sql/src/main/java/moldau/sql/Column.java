@@ -11,7 +11,7 @@ import moldau.sql.SqlType.Simple;
 record Column(String name, SqlType type, String field, Own own) {
     /// The parts that every record has, in the order of their columns.
     enum Own {
-        TIMESTAMP(CsvColumns.TIMESTAMP, Simple.RECORD_TIME),
+        TIMESTAMP(CsvColumns.TIMESTAMP, new SqlType.Counted(Simple.TIMESTAMPTZ)),
         PARTITION(CsvColumns.PARTITION, Simple.BIGINT),
         OFFSET(CsvColumns.OFFSET, Simple.BIGINT),
         KEY(CsvColumns.KEY, Simple.VARCHAR),

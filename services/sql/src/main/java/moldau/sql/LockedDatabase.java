@@ -8,20 +8,24 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Properties;
+import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.base.os.FileTree;
 import org.duckdb.DuckDBDriver;
 
 /// DuckDB in memory. It loads no extension, opens no connection, and reaches no file outside its own temporary
-/// directory, whatever the query says. Everything happens in one transaction, so `now()` is one and the same time.
+/// directory, whatever the query says. A run of a query has one transaction, so `now()` is one and the same time.
 final class LockedDatabase implements AutoCloseable {
     private static final Pattern OUT_OF_MEMORY = Pattern.compile("^Out of Memory Error|java\\.lang\\.OutOfMemoryError");
+    private static final Pattern TOO_DEEP = Pattern.compile("^(\\w+ Error: )?Max expression depth limit");
 
     private final QueryMemory memory;
     private final Path directory;
@@ -94,6 +98,31 @@ final class LockedDatabase implements AutoCloseable {
         }
     }
 
+    /// The names and the types of a query's columns. It does not run.
+    SequencedMap<String, String> types(String query) throws SQLException {
+        var types = new LinkedHashMap<String, String>();
+        try (Statement statement = connection.createStatement()) {
+            ResultSet columns = statement.executeQuery("describe " + query);
+            while (columns.next()) types.put(columns.getString(1), columns.getString(2));
+        }
+        return types;
+    }
+
+    /// Begins a new transaction, because DuckDB accepts nothing more in one in which a statement has failed. The views
+    /// and macros are gone then, and `now()` is later.
+    void beginAgain() throws SQLException {
+        connection.rollback();
+    }
+
+    /// @throws Failure if this message of DuckDB says that a query is nested too deeply
+    static void checkDepth(String message) {
+        if (TOO_DEEP.matcher(message).find()) throw InputLimit.QUERY_DEPTH.failure("an expression");
+    }
+
+    static boolean isOutOfMemory(Exception e) {
+        return e instanceof SQLException && OUT_OF_MEMORY.matcher(e.getMessage()).find();
+    }
+
     static String literal(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
@@ -110,7 +139,8 @@ final class LockedDatabase implements AutoCloseable {
     Failure explained(SQLException e) {
         // Replace DuckDB's out-of-memory message, which suggests settings that are locked. It reports a Java
         // OutOfMemoryError only as text.
-        if (OUT_OF_MEMORY.matcher(e.getMessage()).find()) return memory.exhausted();
+        if (isOutOfMemory(e)) return memory.exhausted();
+        checkDepth(e.getMessage());
         return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
                 .filter(line -> !line.isBlank()).map(line -> Printable.escape(line.replace("\t", "  ")))
                 .collect(Collectors.joining("\n  ")));

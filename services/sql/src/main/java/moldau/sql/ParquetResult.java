@@ -1,56 +1,77 @@
 package moldau.sql;
 
 import java.nio.file.Path;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /// Writes a query's result as Parquet, into the database's temporary directory.
 final class ParquetResult {
     /// DuckDB's own size of a row group.
     private static final int GROUP_ROWS_MAX = 122_880;
+    /// Smaller row groups are a loss if the query takes only a part of each record, which a sample does not show.
+    private static final int SAMPLED_GROUP_ROWS_MIN = 16_384;
     /// How many copies of a row group to budget for. A thread holds several forms of it, and cannot spill them.
     private static final int GROUP_COPIES = 8;
     /// What a cell takes, also if it is null.
     private static final int CELL_BYTES = 16;
     /// A table needs blocks of memory for each scalar field, so a result with more is not stored in one.
     private static final int STORED_FIELDS_MAX = 300;
+    /// It contains a space, so it cannot collide with a topic.
+    private static final String TABLE = "\"the result\"";
     private static final String DECIMAL = "decimal(38, 0)";
     /// The group is a quoted name, which may have that word too.
     private static final Pattern INTERVAL = Pattern.compile("(\"[^\"]*\")|\\bINTERVAL\\b");
 
     private final LockedDatabase database;
-    private final long fields;
+    private final List<TopicTable> tables;
+    /// Whether the last run has chosen its row groups by a sample, and whether a run is not to do so any more.
+    private boolean isBySample;
+    private boolean distrustsSample;
 
-    /// @param fields the number of scalar fields in a row, at all levels
-    ParquetResult(LockedDatabase database, long fields) {
+    ParquetResult(LockedDatabase database, List<TopicTable> tables) {
         this.database = database;
-        this.fields = fields;
+        this.tables = tables;
     }
 
     static Path file(LockedDatabase database) {
         return database.directory().resolve("result.parquet");
     }
 
-    /// Whether a query's rows are to be written while it runs.
-    boolean isWide() {
-        return fields > STORED_FIELDS_MAX;
+    /// Writes the rows while the query runs. They are stored first if only they can tell how wide their integers must
+    /// be, or how many of them fit a row group.
+    void write(String query) throws SQLException {
+        long fields = tables.stream().flatMap(TopicTable::leaves).count();
+        Map<String, String> types = database.types(query);
+        isBySample = fields <= STORED_FIELDS_MAX && !distrustsSample && !types.containsValue("HUGEINT")
+                && tables.stream().allMatch(each -> each.sampleBytes() > 0)
+                && groupRows(fields, TopicTable::sampleBytes) >= SAMPLED_GROUP_ROWS_MIN;
+        if (isBySample || fields > STORED_FIELDS_MAX) {
+            write(portable("(" + query + ")", types, false),
+                    isBySample ? groupRows(fields, TopicTable::sampleBytes) : Chunk.ROWS_MAX);
+            return;
+        }
+        database.execute("create or replace temporary table " + TABLE + " as " + query);
+        write(portable(TABLE, types, true), groupRows(fields, TopicTable::rowBytes));
     }
 
-    /// @param rowBytes about how large the rows' texts are
-    void writeTable(String table, long rowBytes) throws SQLException {
-        long bytes = Math.max(1, Math.max(rowBytes, fields * CELL_BYTES));
-        write(portable(table, true),
-                Math.clamp(database.bytesPerThread() / GROUP_COPIES / bytes, SliceReader.ROWS_MAX, GROUP_ROWS_MAX));
+    /// Takes note that a run has lacked memory.
+    ///
+    /// @return whether another one may do with less, because the records may be larger than those of the sample
+    boolean distrustSample() {
+        distrustsSample = true;
+        boolean mayHelp = isBySample;
+        isBySample = false;
+        return mayHelp;
     }
 
-    /// Writes the rows while the query runs, in the smallest row groups.
-    void writeQuery(String query) throws SQLException {
-        write(portable("(" + query + ")", false), SliceReader.ROWS_MAX);
+    /// A row is taken to have all that is read of a record of each topic.
+    private int groupRows(long fields, ToLongFunction<TopicTable> recordBytes) {
+        long bytes = Math.max(1, Math.max(tables.stream().mapToLong(recordBytes).sum(), fields * CELL_BYTES));
+        return Math.clamp(database.bytesPerThread() / GROUP_COPIES / bytes, Chunk.ROWS_MAX, GROUP_ROWS_MAX);
     }
 
     /// Casts the columns that Parquet would not hold. It has no integers of 128 bits, which DuckDB gives every sum, and
@@ -58,25 +79,15 @@ final class ParquetResult {
     /// polars refuses the whole file, so they become texts.
     ///
     /// @param isStored whether the rows can be read twice, to see if 64 bits hold their integers
-    private String portable(String rows, boolean isStored) throws SQLException {
+    private String portable(String rows, Map<String, String> types, boolean isStored) throws SQLException {
         var casts = new ArrayList<String>();
-        for (var each : types(rows).entrySet()) {
-            String column = each.getKey();
+        for (var each : types.entrySet()) {
+            String column = LockedDatabase.identifier(each.getKey());
             String type = each.getValue().equals("HUGEINT") ? integerType(column, rows, isStored)
                     : INTERVAL.matcher(each.getValue()).replaceAll(it -> it.group(1) == null ? "VARCHAR" : "$1");
             if (!type.equals(each.getValue())) casts.add(column + "::" + type + " as " + column);
         }
         return casts.isEmpty() ? rows : "(select * replace (" + String.join(", ", casts) + ") from " + rows + ")";
-    }
-
-    /// By the quoted names of the columns.
-    private Map<String, String> types(String rows) throws SQLException {
-        var types = new LinkedHashMap<String, String>();
-        try (Statement statement = database.connection().createStatement()) {
-            ResultSet columns = statement.executeQuery("describe from " + rows);
-            while (columns.next()) types.put(LockedDatabase.identifier(columns.getString(1)), columns.getString(2));
-        }
-        return types;
     }
 
     private String integerType(String column, String rows, boolean isStored) throws SQLException {
@@ -92,6 +103,6 @@ final class ParquetResult {
 
     private void write(String rows, int groupRows) throws SQLException {
         database.execute("copy " + rows + " to " + LockedDatabase.literal(file(database).toString())
-                + " (format parquet, row_group_size " + groupRows + ")");
+                + " (format parquet, use_tmp_file false, row_group_size " + groupRows + ")");
     }
 }

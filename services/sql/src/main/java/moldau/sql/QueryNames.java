@@ -2,6 +2,8 @@ package moldau.sql;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.records.json.FieldSelection;
 
@@ -10,6 +12,8 @@ import moldau.records.json.FieldSelection;
 final class QueryNames {
     /// The query's dotted names, such as `o.after.total`.
     private final List<List<String>> paths = new ArrayList<>();
+    /// By each name in those, what follows it.
+    private final Map<String, List<List<String>>> continuations = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final boolean mayUseUnnamed;
 
     QueryNames(SyntaxTree query) {
@@ -29,13 +33,18 @@ final class QueryNames {
     }
 
     private void add(List<?> names) {
-        if (!names.isEmpty()) paths.add(names.stream().map(String::valueOf).toList());
+        if (names.isEmpty()) return;
+        List<String> path = names.stream().map(String::valueOf).toList();
+        paths.add(path);
+        for (int i = 0; i < path.size(); i++) {
+            continuations.computeIfAbsent(path.get(i), _ -> new ArrayList<>()).add(path.subList(i + 1, path.size()));
+        }
     }
 
     /// Whether this part of a query can reach a column without its name. A table function may run a query in a text.
     private static boolean usesUnnamed(SyntaxTree node) {
         return switch (node.text("type")) {
-            case "STAR", "POSITIONAL_REFERENCE", "PIVOT", "SHOW_REF" -> true;
+            case "STAR", "POSITIONAL_REFERENCE", "PIVOT" -> true;
             case "BASE_TABLE" -> !node.values("column_name_alias").isEmpty();
             case "JOIN" -> node.text("ref_type").equals("NATURAL");
             case "TABLE_FUNCTION" -> node.child("function").function().startsWith("query");
@@ -44,7 +53,7 @@ final class QueryNames {
     }
 
     boolean mentions(String name) {
-        return paths.stream().flatMap(List::stream).anyMatch(name::equalsIgnoreCase);
+        return continuations.containsKey(name);
     }
 
     /// Whether the query has this name in this letter case.
@@ -55,20 +64,19 @@ final class QueryNames {
     /// The outermost fields that the query can reach, each as a whole.
     FieldSelection columns() {
         if (mayUseUnnamed) return FieldSelection.ALL;
-        return paths.stream().flatMap(List::stream).distinct().filter(each -> Column.Own.named(each) == null)
-                .map(FieldSelection.ALL::within).reduce(FieldSelection.NONE, FieldSelection::and);
+        return union(continuations.keySet().stream().filter(each -> Column.Own.named(each) == null)
+                .map(FieldSelection.ALL::within).toList());
     }
 
     /// The parts of one column that the query can reach.
     FieldSelection within(String column) {
         if (mayUseUnnamed) return FieldSelection.ALL;
-        FieldSelection used = FieldSelection.NONE;
-        for (List<String> path : paths) {
-            for (int i = 0; i < path.size(); i++) {
-                if (!path.get(i).equalsIgnoreCase(column)) continue;
-                used = used.and(FieldSelection.of(path.subList(i + 1, path.size())));
-            }
-        }
-        return used;
+        return union(continuations.getOrDefault(column, List.of()).stream().map(FieldSelection::of).toList());
+    }
+
+    /// Joins halves, because each union copies its parts.
+    private static FieldSelection union(List<FieldSelection> all) {
+        if (all.size() <= 1) return all.isEmpty() ? FieldSelection.NONE : all.getFirst();
+        return union(all.subList(0, all.size() / 2)).and(union(all.subList(all.size() / 2, all.size())));
     }
 }

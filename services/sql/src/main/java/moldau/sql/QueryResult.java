@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -17,16 +15,9 @@ import moldau.records.csv.CsvLine;
 import moldau.records.csv.ExportedCell;
 import moldau.records.json.NotFinite;
 import moldau.records.json.PlainJson;
-import org.duckdb.DuckDBChunkedResult;
-import org.duckdb.DuckDBDataChunkReader;
-import org.duckdb.DuckDBPreparedStatement;
 
 /// The complete result of a [TopicQuery], as rows of texts, as CSV, as JSON Lines or as Parquet.
 public final class QueryResult {
-    /// The name of the table that holds it. It contains a space, so it cannot collide with a topic.
-    static final String TABLE = "\"the result\"";
-    private static final int PAGE_BYTES = 16 << 20;
-
     @FunctionalInterface
     public interface RowTaker {
         /// @param row has null for SQL's null
@@ -63,20 +54,40 @@ public final class QueryResult {
     }
 
     private final LockedDatabase database;
-    private final long pageRows;
+    private final List<Heading> headings;
 
-    /// @param rowBytes about how large the rows are
-    QueryResult(LockedDatabase database, long rowBytes) {
+    private QueryResult(LockedDatabase database, List<Heading> headings) {
         this.database = database;
-        this.pageRows = Math.max(1, PAGE_BYTES / Math.max(1, rowBytes));
+        this.headings = headings;
+    }
+
+    /// The result that a [ParquetResult] has written.
+    static QueryResult ofParquet(LockedDatabase database) {
+        return new QueryResult(database, List.of());
+    }
+
+    /// Runs a query for any other form.
+    static QueryResult of(LockedDatabase database, String query, ResultForm form) throws SQLException {
+        List<Heading> headings = database.types(query).entrySet().stream()
+                .map(each -> new Heading(each.getKey(), each.getValue())).toList();
+        HeldRows.write(database, headings.stream().map(form == ResultForm.JSON ? Heading::asJson : Heading::asText)
+                .collect(Collectors.joining(", ", "select ", " " + query)));
+        return new QueryResult(database, headings);
     }
 
     public List<String> names() {
-        return headings().stream().map(Heading::name).toList();
+        return headings.stream().map(Heading::name).toList();
     }
 
+    /// The rows have the cells of the [ResultForm] for which the query has run.
     public void eachRow(RowTaker taker) throws IOException {
-        eachRow(Heading::asText, taker);
+        try (var rows = new HeldRows(database)) {
+            while (rows.hasRow()) {
+                var cells = new String[headings.size()];
+                for (int i = 0; i < cells.length; i++) cells[i] = rows.nextCell();
+                taker.take(cells);
+            }
+        }
     }
 
     /// Only for a query that has run for Parquet, and the only method for such a query.
@@ -86,7 +97,7 @@ public final class QueryResult {
 
     public void writeCsv(CsvCells csv, OutputStream out) throws IOException {
         List<String> names = names();
-        List<Function<String, Object>> types = headings().stream().map(Heading::csvCell).toList();
+        List<Function<String, Object>> types = headings.stream().map(Heading::csvCell).toList();
         println(out, csv.header(names));
         eachRow(row -> {
             var cells = new ArrayList<>();
@@ -98,9 +109,8 @@ public final class QueryResult {
     /// DuckDB writes NaN and the infinities without quotes, and keeps the line breaks in a column of JSON. Such cells
     /// are written again, so that each line is JSON.
     public void writeJson(OutputStream out) throws IOException {
-        List<Heading> headings = headings();
         List<String> names = headings.stream().map(each -> PlainJson.write(each.name) + ":").toList();
-        eachRow(Heading::asJson, row -> {
+        eachRow(row -> {
             var line = new StringJoiner(",", "{", "}");
             for (int i = 0; i < row.length; i++) {
                 boolean isRaw = row[i] != null && (headings.get(i).isJson() || NotFinite.occursIn(row[i]));
@@ -108,54 +118,6 @@ public final class QueryResult {
             }
             println(out, line.toString());
         });
-    }
-
-    /// DuckDB returns 2,048 rows at once regardless of their size and its memory limit. So large rows are paged by
-    /// `rowid`, unless a column shadows that name.
-    private void eachRow(Function<Heading, String> cell, RowTaker taker) throws IOException {
-        String texts = headings().stream().map(cell).collect(Collectors.joining(", ", "select ", " from " + TABLE));
-        try {
-            if (pageRows >= SliceReader.ROWS_MAX || names().stream().anyMatch("rowid"::equalsIgnoreCase)) {
-                eachRowOfPage(texts, taker);
-                return;
-            }
-            String first = database.value("select min(rowid) from " + TABLE);
-            if (first == null) return;
-            long last = Long.parseLong(database.value("select max(rowid) from " + TABLE));
-            for (long from = Long.parseLong(first); from <= last; from += pageRows) {
-                eachRowOfPage(texts + " where rowid >= " + from + " and rowid < " + (from + pageRows), taker);
-            }
-        } catch (SQLException e) {
-            throw database.explained(e);
-        }
-    }
-
-    /// Takes one row at a time out of DuckDB's memory, where a `ResultSet` would copy many to the heap.
-    private void eachRowOfPage(String texts, RowTaker taker) throws SQLException, IOException {
-        try (var statement = (DuckDBPreparedStatement) database.connection().prepareStatement(texts);
-                DuckDBChunkedResult result = statement.query()) {
-            while (result.nextChunk()) {
-                DuckDBDataChunkReader chunk = result.chunk();
-                for (long row = 0; row < chunk.rowCount(); row++) {
-                    var cells = new String[(int) chunk.columnCount()];
-                    for (int i = 0; i < cells.length; i++) {
-                        cells[i] = chunk.vector(i).isNull(row) ? null : chunk.vector(i).getString(row);
-                    }
-                    taker.take(cells);
-                }
-            }
-        }
-    }
-
-    private List<Heading> headings() {
-        var headings = new ArrayList<Heading>();
-        try (Statement statement = database.connection().createStatement()) {
-            ResultSet columns = statement.executeQuery("describe " + TABLE);
-            while (columns.next()) headings.add(new Heading(columns.getString(1), columns.getString(2)));
-        } catch (SQLException e) {
-            throw database.explained(e);
-        }
-        return headings;
     }
 
     private static void println(OutputStream out, String line) throws IOException {

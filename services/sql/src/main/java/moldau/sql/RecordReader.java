@@ -8,6 +8,5 @@ import moldau.wire.batch.Records;
 @FunctionalInterface
 interface RecordReader {
     /// @param at is at the record
-    /// @return its row, or null if it gives none
-    Object[] read(TopicPartition partition, Batch batch, Records at);
+    void read(TopicPartition partition, Batch batch, Records at);
 }

@@ -3,60 +3,67 @@ package moldau.sql;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import moldau.records.format.BoxingSink;
 import moldau.records.format.NamedRecord;
-import moldau.records.format.ValueTree;
 
-/// Puts the fields of a value at their places in a row. A nested field is gathered as a tree. For one thread.
+/// Puts the fields of an object that fits the columns into the unfinished row of a [Chunk]. For one thread.
 final class RowSink implements BoxingSink {
-    private static final String NO_OBJECT = "it is not an object with fields";
+    /// @param spelling null if the column is nested
+    /// @param json null if the column has only scalars
+    private record Target(int column, UnaryOperator<Object> spelling, CarriedJson json) {}
 
-    private final Map<String, Integer> positions = new HashMap<>();
-    private Object[] row;
+    private final Map<String, Target> targets = new HashMap<>();
+    private final Chunk chunk;
     /// That of the current field.
-    private Integer position;
+    private Target target;
     /// How many lists and objects are open, with the outermost one.
     private int depth;
-    private ValueTree nested;
 
-    RowSink(List<Column> columns) {
+    RowSink(List<Column> columns, QueryNames names, Cells cells, Chunk chunk) {
+        this.chunk = chunk;
         for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).own() == null) positions.put(columns.get(i).field(), i);
+            Column each = columns.get(i);
+            if (each.own() != null) continue;
+            SqlType type = each.type();
+            boolean hasParts = type.isNested() || type == SqlType.Simple.JSON;
+            targets.put(each.field(), new Target(i, type.isNested() ? null : cells.spelling(type),
+                    hasParts ? new CarriedJson(type, names.within(each.name()), cells) : null));
         }
     }
 
+    boolean wantsFields() {
+        return !targets.isEmpty();
+    }
+
     /// Gets ready for the next value, and returns this sink.
-    RowSink into(Object[] next) {
-        row = next;
+    RowSink begin() {
         depth = 0;
         return this;
     }
 
     @Override
     public void put(Object value) {
-        if (depth > 1) nested.put(value);
-        else if (depth == 1) row[position] = value;
-        else if (value != null) throw new IllegalArgumentException(NO_OBJECT);
+        if (depth > 1) target.json.put(value);
+        else if (depth == 1) chunk.set(target.column, value == null ? null : target.spelling.apply(value));
     }
 
-    private ValueTree enter() {
-        if (depth++ == 1) nested = new ValueTree(false);
-        return nested;
+    private CarriedJson enter() {
+        return depth++ == 1 ? target.json.begin() : target.json;
     }
 
     private void leave() {
-        if (--depth == 1) put(nested.value());
+        if (--depth == 1) chunk.set(target.column, target.json.cell());
     }
 
     @Override
     public void beginList() {
-        if (depth == 0) throw new IllegalArgumentException(NO_OBJECT);
         enter().beginList();
     }
 
     @Override
     public void endList() {
-        nested.endList();
+        target.json.endList();
         leave();
     }
 
@@ -67,19 +74,19 @@ final class RowSink implements BoxingSink {
             return;
         }
         depth = 1;
-        if (field(NamedRecord.TYPE_FIELD)) put(typeName);
+        if (typeName != null && field(NamedRecord.TYPE_FIELD)) put(typeName);
     }
 
     @Override
     public boolean field(String name) {
-        if (depth > 1) return nested.field(name);
-        position = positions.get(name);
-        return position != null;
+        if (depth > 1) return target.json.field(name);
+        target = targets.get(name);
+        return target != null;
     }
 
     @Override
     public void endObject() {
-        if (depth > 1) nested.endObject();
+        if (depth > 1) target.json.endObject();
         leave();
     }
 }

@@ -32,22 +32,32 @@ final class ScanBounds {
     private final Map<String, Range> byColumn =
             Map.of(CsvColumns.PARTITION, partitions, CsvColumns.OFFSET, offsets, CsvColumns.TIMESTAMP, timesMs);
     private final LockedDatabase database;
+    private final SyntaxTree query;
+    private final List<SyntaxTree> references;
     private String tableName;
 
     /// @param references the places where the query names the topic
     ScanBounds(LockedDatabase database, SyntaxTree query, List<SyntaxTree> references) throws SQLException {
         this.database = database;
+        this.query = query;
+        this.references = references;
         SyntaxTree table = references.getFirst();
         if (references.size() > 1 || !table.values("column_name_alias").isEmpty() || isSampled(table)) return;
         tableName = table.text(table.text("alias").isEmpty() ? "table_name" : "alias");
         for (SyntaxTree select : query.all().toList()) {
             if (select.child("from_table").parts() != table.parts() || isSampled(select)) continue;
             narrow(select.child("where_clause"));
-            if (select.parts() == query.child("node").parts()) limit(select);
+            limit(select);
         }
     }
 
-    /// Only a query that does nothing but show a few rows, such as `from clicks limit 10`, can do with any records.
+    /// The bounds in a new transaction, whose `now()` is later.
+    ScanBounds renewed() throws SQLException {
+        return new ScanBounds(database, query, references);
+    }
+
+    /// Only a `SELECT` that does nothing but show a few rows, such as `from clicks limit 10`, can do with any records.
+    /// It may be a part of the query, so that `describe` reads the same records.
     private void limit(SyntaxTree select) {
         List<SyntaxTree> modifiers = select.list("modifiers");
         boolean onlyShows = select.all().allMatch(each -> each.text("class").matches("|STAR|COLUMN_REF|CONSTANT"))

@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
@@ -15,18 +17,14 @@ import moldau.sql.TopicSource.Slice;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 
-/// Reads slices of partitions as rows, for one thread at a time. Several readers may take from one queue.
+/// Hands the records of slices to a [RecordReader], for one thread at a time. Several readers may take from one queue.
 final class SliceReader implements AutoCloseable {
-    /// The number of rows that DuckDB takes at once.
-    static final int ROWS_MAX = 2048;
-    /// Rows are handed over early once their texts are this large, because the size of a compressed batch says little
-    /// about that of its values.
-    private static final int TEXT_BYTES_MAX = 2 << 20;
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Queue<Slice> slices;
-    private final BatchRows current;
+    private final BatchRecords current;
+    private final Map<Slice, Long> reached = new HashMap<>();
     private final PlainConsumer consumer;
     private final Queue<Batch> batches = new ArrayDeque<>();
     /// Holds the batches of one poll, because the consumer uses its own buffers again.
@@ -37,11 +35,10 @@ final class SliceReader implements AutoCloseable {
     private Slice slice;
     /// Whether the consumer has nothing to read for the current slice.
     private boolean isReadAhead = true;
-    private long textBytes;
 
-    SliceReader(TopicSource source, RecordReader reader, ScanBounds.Range timesMs, Queue<Slice> slices) {
+    SliceReader(TopicSource source, RecordReader reader, Queue<Slice> slices) {
         this.slices = slices;
-        this.current = new BatchRows(reader, timesMs);
+        this.current = new BatchRecords(reader);
         this.consumer = source.consumer((_, batch) -> copy(batch));
     }
 
@@ -52,19 +49,15 @@ final class SliceReader implements AutoCloseable {
         return new Batch().wrap(copies.slice(start, batch.size()));
     }
 
-    /// @return the next rows; empty once there are no more
-    List<Object[]> next() {
-        // Allocate a new list each time. Reused lists would end up adjacent in memory, and the threads would contend
-        // for the garbage collector's card table.
-        var rows = new ArrayList<Object[]>(ROWS_MAX);
-        long bytes = 0;
-        while (rows.size() < ROWS_MAX && bytes < TEXT_BYTES_MAX) {
-            if (current.hasMore()) bytes += current.fill(rows, ROWS_MAX, TEXT_BYTES_MAX - bytes);
-            else if (!batches.isEmpty()) current.begin(slice, batches.remove());
-            else if (!rows.isEmpty() || !fetch()) break;
+    /// Hands over the next record, and returns false if there is none.
+    boolean next() {
+        while (!current.next()) {
+            if (batches.isEmpty() && !fetch()) return false;
+            Batch batch = batches.remove();
+            reached.put(slice, batch.baseOffset());
+            current.begin(slice, batch);
         }
-        textBytes += bytes;
-        return rows;
+        return true;
     }
 
     /// @return false if all slices are read
@@ -112,6 +105,7 @@ final class SliceReader implements AutoCloseable {
     }
 
     private boolean beginSlice() {
+        if (slice != null) reached.put(slice, slice.to());
         isReadAhead = true;
         if (taken.isEmpty()) takeSlices();
         slice = taken.poll();
@@ -152,14 +146,9 @@ final class SliceReader implements AutoCloseable {
         return current.records();
     }
 
-    /// The size of the texts in all rows so far.
-    long textBytes() {
-        return textBytes;
-    }
-
-    /// How many records were left out, because they cannot be decoded.
-    long skipped() {
-        return current.skipped();
+    /// The offset before which the [RecordReader] has taken all records of a slice.
+    long reached(Slice of) {
+        return Math.max(of.from(), reached.getOrDefault(of, of.from()));
     }
 
     @Override

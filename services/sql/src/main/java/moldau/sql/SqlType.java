@@ -1,5 +1,6 @@
 package moldau.sql;
 
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -9,13 +10,25 @@ import moldau.records.json.PlainJson;
 import org.duckdb.DuckDBColumnType;
 
 /// DuckDB's type of a column, or of a value within one. A table function in Java can fill only vectors of scalars. So
-/// nested values travel as JSON, and decimals and times as texts, which the table's view converts.
+/// nested values travel as JSON, and decimals and times as counts or texts. The table's view converts them.
 sealed interface SqlType {
     enum Simple implements SqlType {
         BOOLEAN, BIGINT, VARCHAR, JSON, UUID, DATE, TIMESTAMP, TIMESTAMP_NS, TIMESTAMPTZ, TIMESTAMPTZ_NS, TIME, TIME_NS,
-        INTERVAL,
-        /// The type of `_timestamp`, which travels as microseconds.
-        RECORD_TIME
+        INTERVAL
+    }
+
+    /// A column that travels as a count, which costs far less than a text: a time as microseconds, and a decimal as the
+    /// units of its last place.
+    record Counted(SqlType type) implements SqlType {
+        static final int DIGITS_MAX = 18;
+
+        private String uncounted(String column) {
+            if (!(type instanceof Decimal(int _, int scale))) {
+                return (type == Simple.TIMESTAMPTZ ? "make_timestamptz(" : "make_timestamp(") + column + ")";
+            }
+            String unit = BigDecimal.ONE.movePointLeft(scale).toPlainString();
+            return "(" + column + "::decimal(" + DIGITS_MAX + ", 0) * " + unit + ")";
+        }
     }
 
     record Decimal(int width, int scale) implements SqlType {}
@@ -56,7 +69,8 @@ sealed interface SqlType {
     default DuckDBColumnType carrier() {
         return switch (this) {
             case Simple.BOOLEAN -> DuckDBColumnType.BOOLEAN;
-            case Simple.BIGINT, Simple.RECORD_TIME -> DuckDBColumnType.BIGINT;
+            case Simple.BIGINT -> DuckDBColumnType.BIGINT;
+            case Counted _ -> DuckDBColumnType.BIGINT;
             case Real _ -> DuckDBColumnType.DOUBLE;
             default -> DuckDBColumnType.VARCHAR;
         };
@@ -67,7 +81,7 @@ sealed interface SqlType {
     /// @param isMarked the leaves that get a stand-in, by which [Refusals] finds them in a plan that is never run:
     ///     `FLOAT` for [Real], and `JSON` for [SomeTimes]
     default String converted(String column, Predicate<SqlType> isMarked) {
-        if (this == Simple.RECORD_TIME) return "make_timestamptz(" + column + ")";
+        if (this instanceof Counted counted) return counted.type.converted(counted.uncounted(column), isMarked);
         String carried = !isNested() ? column : "from_json(" + column + ", "
                 + LockedDatabase.literal(PlainJson.write(spelled(each -> each.carrier().name()))) + ")";
         return carried + "::" + spelled(each -> switch (each) {

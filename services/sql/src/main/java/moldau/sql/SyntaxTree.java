@@ -1,5 +1,6 @@
 package moldau.sql;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import moldau.base.Printable;
+import moldau.base.failure.InputLimit;
 import moldau.records.json.PlainJson;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
@@ -22,7 +24,11 @@ record SyntaxTree(Map<?, ?> parts) {
 
     /// @throws moldau.base.failure.Failure unless the text is one query that only reads
     static SyntaxTree parse(LockedDatabase database, String sql) throws SQLException {
+        if (sql.getBytes(StandardCharsets.UTF_8).length > InputLimit.QUERY.max()) {
+            throw InputLimit.QUERY.failure("the text");
+        }
         SyntaxTree all = of(database.value("select json_serialize_sql(" + LockedDatabase.literal(sql) + ")"));
+        LockedDatabase.checkDepth(all.text("error_message"));
         if (all.text("error_type").equals("parser")) {
             throw LockedDatabase.failure(Printable.escape(all.text("error_message")))
                     .hint("a name with - or . needs double quotes", "select * from \"web-clicks\"");

@@ -44,6 +44,11 @@ final class TimeTexts {
         return texts;
     }
 
+    /// Whether this text would change nothing. Once times and other texts have met, no use of their order is right.
+    boolean covers(String text) {
+        return hasOthers && (hasTimestamps() || TimeText.keepingOffset(text) == null);
+    }
+
     void add(String text) {
         OffsetDateTime time = TimeText.keepingOffset(text);
         if (time == null || TimeText.isDate(text)) {

@@ -18,8 +18,8 @@ import moldau.base.failure.Failure;
 import moldau.sql.BoundPlan.Operation;
 import moldau.sql.SqlType.SomeTimes;
 
-/// Runs one query, as it was written, over the topics that it names. Its columns get their types first. The result is
-/// stored and checked, so that a failing query prints nothing.
+/// Runs one query, as it was written, over the topics that it names. It runs with the types of a sample, and again if a
+/// record needs other ones. The result is held back in a file and checked, so that a failing query prints nothing.
 public final class TopicQuery implements AutoCloseable {
     private static final Pattern MISSING_FIELD =
             Pattern.compile("(?:Referenced column|Referenced table|Could not find key|column named) \"([^\"]*)");
@@ -28,6 +28,7 @@ public final class TopicQuery implements AutoCloseable {
     private final TopicSource source;
     private final String sql;
     private final List<TopicTable> tables = new ArrayList<>();
+    private final ParquetResult parquet;
     private SyntaxTree query;
 
     /// Registers a shutdown hook that deletes DuckDB's temporary files.
@@ -35,32 +36,80 @@ public final class TopicQuery implements AutoCloseable {
         this.database = new LockedDatabase(memory);
         this.source = source;
         this.sql = sql;
+        this.parquet = new ParquetResult(database, tables);
     }
 
     /// @return the result, which can be read until this query is closed
     /// @throws Failure if the query fails, or its result would be wrong
-    public QueryResult run(boolean isForParquet) {
-        return DeepThreads.<QueryResult>run(List.of(() -> result(isForParquet))).getFirst();
+    public QueryResult run(ResultForm form) {
+        return DeepThreads.<QueryResult>run(List.of(() -> result(form))).getFirst();
     }
 
-    private QueryResult result(boolean isForParquet) {
+    private QueryResult result(ResultForm form) {
         try {
             query = SyntaxTree.parse(database, sql);
             openTables();
-            interpolateDecimalsAsDoubles();
-            completeTypes();
-            List<Operation> plan = planMarking(_ -> false);
-            Refusals.check(plan);
-            checkTimeTexts();
-            store(isForParquet);
-            checkNaN(plan);
-            return new QueryResult(database, rowBytes());
+            // Types only grow, and they hold all records after the first run.
+            while (true) {
+                if (tryRun(form) instanceof QueryResult result) return result;
+            }
         } catch (SQLException e) {
-            tables.forEach(TopicTable::checkReaders);
             throw explained(e);
         } finally {
             tables.forEach(TopicTable::close);
         }
+    }
+
+    /// @return null if the query has to run again
+    private QueryResult tryRun(ResultForm form) throws SQLException {
+        boolean isGuess = isGuessed();
+        List<Operation> plan;
+        QueryResult result;
+        try {
+            plan = checkedPlan();
+            result = store(form);
+        } catch (SQLException | Failure e) {
+            tables.forEach(TopicTable::checkReaders);
+            if (mayPassAgain(e)) return null;
+            throw e;
+        }
+        if (!settleTypes()) return null;
+        if (isGuess) checkTimeTexts();
+        checkNaN(plan);
+        return result;
+    }
+
+    /// A failure counts only if the query has had the types of all its records.
+    private boolean mayPassAgain(Exception failure) throws SQLException {
+        boolean mayNeedLess = LockedDatabase.isOutOfMemory(failure) && parquet.distrustSample();
+        if (!mayNeedLess && !isGuessed()) return false;
+        boolean hasRun = tables.stream().anyMatch(TopicTable::hasRun);
+        database.beginAgain();
+        for (TopicTable each : tables) each.renewBounds();
+        // A query that has not begun may still be helped by the types of records outside its bounds.
+        return !settleTypes() || mayNeedLess || !hasRun;
+    }
+
+    private boolean isGuessed() {
+        return tables.stream().anyMatch(TopicTable::isGuessed);
+    }
+
+    /// @return whether all columns are the same as before
+    private boolean settleTypes() {
+        boolean areSame = true;
+        for (TopicTable each : tables) areSame &= each.settleTypes();
+        return areSame;
+    }
+
+    private List<Operation> checkedPlan() throws SQLException {
+        tables.forEach(TopicTable::forgetRun);
+        interpolateDecimalsAsDoubles();
+        if (!isGuessed()) completeTypes();
+        tables.forEach(TopicTable::checkSpellings);
+        List<Operation> plan = planMarking(_ -> false);
+        Refusals.check(plan);
+        checkTimeTexts();
+        return plan;
     }
 
     private void openTables() throws SQLException {
@@ -112,33 +161,30 @@ public final class TopicQuery implements AutoCloseable {
                     && it.child("filter_expr").isEmpty() && !it.text("distinct").equals("true")
                     && it.child("order_bys").values("orders").isEmpty());
             if (calls.isEmpty() || !arePlain) continue;
-            database.execute(("create temporary macro %1$s(x%2$s) as system.main.%1$s(x%2$s), (x decimal(38, 18)%2$s)"
-                    + " as system.main.%1$s(x::double%2$s)").formatted(each.getKey(), each.getValue()));
+            database.execute(("create or replace temporary macro %1$s(x%2$s) as system.main.%1$s(x%2$s),"
+                    + " (x decimal(38, 18)%2$s) as system.main.%1$s(x::double%2$s)")
+                    .formatted(each.getKey(), each.getValue()));
         }
     }
 
-    private void store(boolean isForParquet) throws SQLException {
+    private QueryResult store(ResultForm form) throws SQLException {
         for (TopicTable each : tables) each.createView();
         String rows = "from query(" + LockedDatabase.literal(sql) + ")";
-        var parquet = new ParquetResult(database, leaves().count());
-        if (isForParquet && parquet.isWide()) {
-            parquet.writeQuery(rows);
-            return;
-        }
-        database.execute("create temporary table " + QueryResult.TABLE + " as " + rows);
-        if (isForParquet) parquet.writeTable(QueryResult.TABLE, rowBytes());
+        if (form != ResultForm.PARQUET) return QueryResult.of(database, rows, form);
+        parquet.write(rows);
+        return QueryResult.ofParquet(database);
     }
 
-    /// A field may be missing from a sample, or have only nulls there, which makes it `VARCHAR`. A query must not fail
-    /// for that. A name that looks like a typing error is not worth reading a whole topic.
+    /// A field may be missing within the bounds, or have only nulls there, which makes it `VARCHAR`. A query must not
+    /// fail for that. A name that looks like a typing error is not worth reading a whole topic.
     private void completeTypes() throws SQLException {
-        List<TopicTable> sampled = tables.stream().filter(TopicTable::isSampled).toList();
-        if (sampled.isEmpty()) return;
+        List<TopicTable> partial = tables.stream().filter(TopicTable::isPartial).toList();
+        if (partial.isEmpty()) return;
         for (TopicTable each : tables) each.createViewForPlan(_ -> false);
         String cause = firstLine(BoundPlan.error(database, sql));
         Matcher missing = MISSING_FIELD.matcher(cause);
         if (missing.find() ? suggestions(missing.group(1)).isEmpty() : cause.contains("VARCHAR")) {
-            sampled.forEach(TopicTable::findTypesOfAllRecords);
+            partial.forEach(TopicTable::findTypesOfAllRecords);
         }
     }
 
@@ -192,11 +238,6 @@ public final class TopicQuery implements AutoCloseable {
 
     private static String firstLine(String message) {
         return message.lines().findFirst().orElse("");
-    }
-
-    /// About how large a row of the result is, if it has all that was read of a record of each topic.
-    private long rowBytes() {
-        return tables.stream().mapToLong(TopicTable::rowBytes).sum();
     }
 
     /// What the user should know beside the result.

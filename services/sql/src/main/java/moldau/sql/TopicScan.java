@@ -6,38 +6,36 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import moldau.sql.TopicSource.Slice;
-import org.duckdb.DuckDBColumnType;
 import org.duckdb.DuckDBDataChunkWriter;
 import org.duckdb.DuckDBTableFunction;
 import org.duckdb.DuckDBTableFunctionBindInfo;
 import org.duckdb.DuckDBTableFunctionCallInfo;
 import org.duckdb.DuckDBTableFunctionInitInfo;
-import org.duckdb.DuckDBWritableVector;
 
-/// The table function through which DuckDB's threads read a topic. Its columns are called `c0`, `c1` and so on.
+/// The table function through which DuckDB's threads read a topic in one run of a query. Its columns are called `c0`,
+/// `c1` and so on.
 final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, TopicScan.Worker>, AutoCloseable {
     private final TopicSource source;
     private final List<Column> columns;
     private final List<Slice> pieces;
-    private final ScanBounds.Range timesMs;
     private final Function<List<Column>, RowMaker> makers;
-    private final Queue<SliceReader> readers = new ConcurrentLinkedQueue<>();
+    /// Those that have begun to read.
+    private final Queue<Worker> workers = new ConcurrentLinkedQueue<>();
     /// The first exception of a reader. It is saved here, because DuckDB passes on only an exception's message.
     private volatile RuntimeException failure;
 
     /// One of DuckDB's threads in one scan.
     static final class Worker {
         private final List<Column> wanted = new ArrayList<>();
+        private RowMaker maker;
         private SliceReader reader;
     }
 
     /// @param makers creates each thread's [RowMaker] for the requested columns
-    TopicScan(TopicSource source, List<Column> columns, List<Slice> pieces, ScanBounds.Range timesMs,
-            Function<List<Column>, RowMaker> makers) {
+    TopicScan(TopicSource source, List<Column> columns, List<Slice> pieces, Function<List<Column>, RowMaker> makers) {
         this.source = source;
         this.columns = columns;
         this.pieces = pieces;
-        this.timesMs = timesMs;
         this.makers = makers;
     }
 
@@ -68,58 +66,57 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
         try {
             if (worker.reader == null) {
                 if (left.isEmpty()) return 0;
-                worker.reader = new SliceReader(source, makers.apply(worker.wanted), timesMs, left);
-                readers.add(worker.reader);
+                worker.maker = makers.apply(worker.wanted);
+                worker.reader = new SliceReader(source, worker.maker, left);
+                workers.add(worker);
             }
-            List<Object[]> rows = worker.reader.next();
-            assert rows.size() <= out.capacity() : rows.size();
-            for (int i = 0; i < worker.wanted.size() && !rows.isEmpty(); i++) {
-                write(rows, i, worker.wanted.get(i).type(), out.vector(i));
+            Chunk chunk = worker.maker.chunk;
+            while (!chunk.isFull() && worker.reader.next()) {
+                // The maker adds the record's row to the chunk.
             }
-            return rows.size();
+            return chunk.moveTo(out);
         } catch (RuntimeException e) {
             if (failure == null) failure = e;
             throw e;
         }
     }
 
-    private static void write(List<Object[]> rows, int column, SqlType type, DuckDBWritableVector vector) {
-        if (type.carrier() == DuckDBColumnType.VARCHAR) {
-            var texts = new byte[rows.size()][];
-            for (int row = 0; row < texts.length; row++) texts[row] = (byte[]) rows.get(row)[column];
-            vector.setStringUtf8Batch(0, texts);
-            return;
-        }
-        for (int row = 0; row < rows.size(); row++) {
-            switch (rows.get(row)[column]) {
-                case null -> vector.setNull(row);
-                case Long number -> vector.setLong(row, number);
-                case Double number -> vector.setDouble(row, number);
-                case Object flag -> vector.setBoolean(row, (Boolean) flag);
-            }
-        }
+    /// @throws RuntimeException what a reader has thrown, if one has, and it was not for a record's types
+    void checkReaders() {
+        if (failure != null && !hasMisfit()) throw failure;
     }
 
-    /// @throws RuntimeException what a reader has thrown, if one has
-    void checkReaders() {
-        if (failure != null) throw failure;
+    /// Whether the scan was given up, because a record needs other columns.
+    boolean hasMisfit() {
+        return failure instanceof RowMaker.Misfit;
+    }
+
+    /// What the threads know about the types of the records that they have read.
+    List<TypeSurvey> surveys() {
+        return workers.stream().map(each -> each.maker.survey).toList();
+    }
+
+    /// The end of a piece that no thread has read. It may be empty.
+    Slice unread(Slice piece) {
+        long reached = workers.stream().mapToLong(each -> each.reader.reached(piece)).max().orElse(piece.from());
+        return new Slice(piece.partition(), Math.min(reached, piece.to()), piece.to());
     }
 
     long records() {
-        return readers.stream().mapToLong(SliceReader::records).sum();
+        return workers.stream().mapToLong(each -> each.reader.records()).sum();
     }
 
     long skipped() {
-        return readers.stream().mapToLong(SliceReader::skipped).sum();
+        return workers.stream().mapToLong(each -> each.maker.skipped()).sum();
     }
 
     /// The average size of the texts of a row.
     long rowBytes() {
-        return readers.stream().mapToLong(SliceReader::textBytes).sum() / Math.max(1, records());
+        return workers.stream().mapToLong(each -> each.maker.chunk.textBytes()).sum() / Math.max(1, records());
     }
 
     @Override
     public void close() {
-        readers.forEach(SliceReader::close);
+        workers.forEach(each -> each.reader.close());
     }
 }

@@ -1,11 +1,6 @@
 package moldau.sql;
 
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,12 +9,11 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.engine.consumer.Shape;
-import moldau.records.format.JsonReading;
 import moldau.records.format.NamedRecord;
-import moldau.records.format.TimeValue;
 import moldau.records.format.ValueType;
 import moldau.records.format.ValueType.Simple;
 import moldau.records.format.ValueType.Struct;
@@ -30,62 +24,97 @@ import moldau.records.value.TypedValue;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// Reads records before a query runs, so that [TypeInference] finds the type that holds them all. For one thread.
+/// Finds the type that holds all the values that it is shown. Each streams through a [FitCheck], and only one that does
+/// not fit is read again, as a tree for [TypeInference]. For one thread.
 final class TypeSurvey implements RecordReader {
-    /// Values that have data as their names, such as user ids, would give columns without end.
-    private static final int FIELDS_MAX = 10_000;
-    /// The times that nanoseconds in 64 bits can count.
-    private static final long NANOS_FROM = Instant.parse("1678-01-01T00:00:00Z").getEpochSecond();
-    private static final long NANOS_UNTIL = Instant.parse("2262-01-01T00:00:00Z").getEpochSecond();
-    private static final Object[] EMPTY_ROW = {};
-
-    /// The dotted paths at which a number has more digits than a double, or a time is beyond those nanoseconds. A
-    /// type does not tell that.
-    final Set<String> extreme = new HashSet<>();
-    /// By the paths of texts. A field that a schema declares as a text stays one, even if all its values are times.
-    final Map<String, TimeTexts> texts = new HashMap<>();
+    final ValueNotes notes = new ValueNotes();
     /// What the schemas of the records declare.
     final Set<Struct> declared = new LinkedHashSet<>();
-    private final TopicValues values;
+    final TopicValues values;
     private final FieldSelection wanted;
+    private final FitCheck check = new FitCheck();
     private final Map<ReadingPlan, ValueType> types = new WeakHashMap<>();
-    private final List<String> path = new ArrayList<>();
+    private final Map<ReadingPlan, KnownPlace> roots = new WeakHashMap<>();
     private Struct type = new Struct(null, Map.of(), Set.of());
     private long rows;
+    private long bytes;
 
     TypeSurvey(TopicValues values, FieldSelection wanted) {
         this.values = values;
         this.wanted = wanted;
     }
 
+    /// Returns a survey for another thread, which knows what this one does, and has counted no rows.
+    TypeSurvey copy(TopicValues ofThread) {
+        var copy = new TypeSurvey(ofThread, wanted);
+        copy.type = type;
+        copy.notes.addAll(notes);
+        copy.declared.addAll(declared);
+        return copy;
+    }
+
     Struct type() {
         return type;
     }
 
-    /// How many of the records give a row.
+    /// How many of the records that [#read] has got give a row.
     long rows() {
         return rows;
     }
 
-    @Override
-    public Object[] read(TopicPartition partition, Batch batch, Records at) {
-        boolean isDecoded = !at.hasValue() || learn(Shape.RECEIVED.of(partition, batch, at));
-        if (isDecoded || !values.skipsUndecodable) rows++;
-        return EMPTY_ROW;
+    /// The average size of their keys and values; 0 if there were none.
+    long recordBytes() {
+        return Math.ceilDiv(bytes, Math.max(1, rows));
     }
 
-    /// @return false if the value has no fields. The query fails at such a record, if it needs them.
-    private boolean learn(Received record) {
+    @Override
+    public void read(TopicPartition partition, Batch batch, Records at) {
+        boolean isDecoded = !at.hasValue() || see(Shape.RECEIVED.of(partition, batch, at)) != Seen.NO_FIELDS;
+        if (isDecoded || !values.skipsUndecodable) rows++;
+        bytes += Math.max(0, at.keySize()) + Math.max(0, at.valueSize());
+    }
+
+    enum Seen { FITTING, LEARNED, NO_FIELDS }
+
+    /// Takes in a value of which no row is made. A query fails at one without fields only if it needs them.
+    Seen see(Received record) {
         try {
             TypedValue value = values.typed(record);
-            if (isPlainText(value) || !(value.tree(wanted) instanceof Map<?, ?> fields)) return false;
-            ValueType own = types.computeIfAbsent(value.plan(), _ -> declare(value.type()));
-            keep(TypeInference.widened(type, fields, own));
-            note(fields, type);
-            return true;
+            if (isPlainText(value)) return Seen.NO_FIELDS;
+            if (fits(value, null)) return Seen.FITTING;
+            learn(value);
+            return Seen.LEARNED;
         } catch (IllegalArgumentException _) {
-            return false;
+            return Seen.NO_FIELDS;
         }
+    }
+
+    /// Whether the survey has nothing to [#learn] from a value. The first value of each schema does not fit.
+    ///
+    /// @param row gets the value, but only a part of it if it does not fit; may be null
+    /// @throws IllegalArgumentException if the value has no fields
+    boolean fits(TypedValue value, RowSink row) {
+        KnownPlace root = roots.get(value.plan());
+        if (root == null) {
+            ValueType own = types.get(value.plan());
+            if (own == null) return false;
+            root = new KnownPlace(type, own, notes, 0);
+            roots.put(value.plan(), root);
+        }
+        value.into(wanted, check.into(root, row));
+        return check.finish();
+    }
+
+    /// Widens the type for a value, and returns that as a tree.
+    ///
+    /// @throws IllegalArgumentException if the value has no fields
+    Object learn(TypedValue value) {
+        Object tree = value.tree(wanted);
+        if (tree != null && !(tree instanceof Map)) throw new IllegalArgumentException(FitCheck.NO_OBJECT);
+        ValueType own = types.computeIfAbsent(value.plan(), _ -> declare(value.type()));
+        keep(TypeInference.widened(type, tree, own));
+        note(tree, type, notes);
+        return tree;
     }
 
     /// This saves a topic of log lines an exception for each record.
@@ -133,51 +162,33 @@ final class TypeSurvey implements RecordReader {
     /// Adds what another thread has found in later records.
     void add(TypeSurvey other) {
         keep(TypeInference.common(type, other.type));
-        extreme.addAll(other.extreme);
-        other.texts.forEach((path, each) -> texts.merge(path, each, TimeTexts::addAll));
+        notes.addAll(other.notes);
         declared.addAll(other.declared);
         rows += other.rows;
+        bytes += other.bytes;
     }
 
+    /// Values that have data as their names, such as user ids, would give columns without end.
     private void keep(ValueType wider) {
+        if (wider != type) roots.clear();
         type = (Struct) wider;
-        if (type.fields().size() <= FIELDS_MAX) return;
-        throw Failure.of(Exit.FAILED, "M-2085 TOO_MANY_FIELDS", "the values of " + values.topic + " have more than "
-                        + FIELDS_MAX + " different fields, which is too many columns")
+        if (type.fields().size() <= InputLimit.QUERY_COLUMNS.max()) return;
+        throw Failure.of(Exit.FAILED, "M-2085 TOO_MANY_FIELDS",
+                        InputLimit.QUERY_COLUMNS.refusal("the number of different fields in " + values.topic))
                 .hint("either", "name the fields that you need, instead of *")
                 .hint("or take whole values", "select _value");
     }
 
-    /// The elements of a list or a map have its path.
-    private void note(Object value, ValueType place) {
+    private static void note(Object value, ValueType place, ValueNotes notes) {
         switch (place) {
-            case Struct struct when value instanceof Map<?, ?> fields -> fields.forEach((name, each) -> {
-                path.add((String) name);
-                note(each, struct.field((String) name));
-                path.removeLast();
-            });
+            case Struct struct when value instanceof Map<?, ?> fields -> fields.forEach(
+                    (name, each) -> note(each, struct.field((String) name), notes.member((String) name)));
             case ValueType.MapOf map when value instanceof Map<?, ?> entries ->
-                    entries.values().forEach(each -> note(each, map.element()));
+                    entries.values().forEach(each -> note(each, map.element(), notes.entries()));
             case ValueType.ListOf list when value instanceof List<?> all ->
-                    all.forEach(each -> note(each, list.element()));
-            case Simple.TEXT -> {
-                if (value instanceof String text) {
-                    texts.computeIfAbsent(String.join(".", path), _ -> new TimeTexts()).add(text);
-                }
-            }
-            default -> {
-                if (isExtreme(value)) extreme.add(String.join(".", path));
-            }
+                    all.forEach(each -> note(each, list.element(), notes));
+            case Simple _ when place == Simple.TEXT && value instanceof String text -> notes.texts.add(text);
+            default -> notes.add(value);
         }
-    }
-
-    private static boolean isExtreme(Object value) {
-        return switch (value) {
-            case Long number -> (number > 1L << 53 || number < -1L << 53) && isExtreme(BigDecimal.valueOf(number));
-            case BigDecimal number -> !JsonReading.fitsDouble(number);
-            case TimeValue time -> !time.isInfinite() && (time.seconds() < NANOS_FROM || time.seconds() > NANOS_UNTIL);
-            case String text -> !text.startsWith("20") && isExtreme(TimeValue.parse(text));
-            case null, default -> false;
-        };
     }
 }

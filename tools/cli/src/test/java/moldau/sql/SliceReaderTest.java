@@ -34,7 +34,7 @@ class SliceReaderTest {
 
     private static SliceReader reader(ClusterClients cluster, List<Slice> slices) {
         var source = new TopicSource(cluster::admin, cluster.settings(), null, null, null);
-        return new SliceReader(source, (_, _, _) -> new Object[0], new ScanBounds.Range(), new ArrayDeque<>(slices));
+        return new SliceReader(source, (_, _, _) -> { }, new ArrayDeque<>(slices));
     }
 
     @Test
@@ -57,7 +57,7 @@ class SliceReaderTest {
             var slices = List.of(new Slice(other, 1, 3), new Slice(LOG, 4, 10), new Slice(other, 7, 10));
             try (SliceReader reader = reader(cluster, slices)) {
                 long rows = 0;
-                for (int more; (more = reader.next().size()) > 0; ) rows += more;
+                while (reader.next()) rows++;
                 assertEquals(11, rows);
             }
             for (long[] each : new long[][] {{0, 10}, {0, 3}, {15, 20}}) {

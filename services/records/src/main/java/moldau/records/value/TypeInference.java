@@ -47,8 +47,7 @@ public final class TypeInference {
         branches.remove(Simple.UNKNOWN);
         if (value instanceof List<?> list) {
             ValueType element = take(branches, ListOf.class) instanceof ListOf it ? it.element() : Simple.UNKNOWN;
-            ValueType ofItem = take(new ArrayList<>(declared.branches()), ListOf.class) instanceof ListOf it
-                    ? it.element() : Simple.UNKNOWN;
+            ValueType ofItem = elementOf(declared);
             for (Object each : list) element = widened(element, each, ofItem, false);
             branches.add(new ListOf(element));
         } else if (value instanceof Map<?, ?> fields) {
@@ -91,33 +90,64 @@ public final class TypeInference {
     }
 
     private static ValueType scalar(ValueType known, Object value, ValueType declared) {
-        BigDecimal exact = value instanceof Long whole ? BigDecimal.valueOf(whole)
-                : value instanceof BigDecimal number ? number : null;
-        ValueType own = switch (value) {
-            case Boolean _ -> Simple.BOOLEAN;
-            case Long whole -> known == Simple.INT32 && whole == whole.intValue() ? known
-                    : known instanceof Decimal ? decimal(exact) : Simple.INT64;
-            case BigDecimal number -> {
-                boolean isExact = declared.branches().stream().anyMatch(Decimal.class::isInstance)
-                        || number.scale() <= FEW_PLACES || !JsonReading.fitsDouble(number);
-                yield isExact ? decimal(number) : Simple.DOUBLE;
-            }
-            case Float _ -> Simple.FLOAT;
-            case Double _ -> Simple.DOUBLE;
-            case byte[] _ -> Simple.BYTES;
-            case TimeValue time -> time.type();
-            default -> !declared.branches().contains(Simple.TEXT)
-                    && TimeValue.parse((String) value) instanceof TimeValue time ? time.type() : Simple.TEXT;
+        return switch (value) {
+            case Boolean _ -> common(known, Simple.BOOLEAN);
+            case Long whole -> withInteger(known, whole);
+            case BigDecimal number -> withDecimal(known, number, declared);
+            case Float _ -> common(known, Simple.FLOAT);
+            case Double _ -> common(known, Simple.DOUBLE);
+            case byte[] _ -> common(known, Simple.BYTES);
+            case TimeValue time -> common(known, time.type());
+            default -> withText(known, (String) value, declared);
         };
-        ValueType both = common(known, own);
-        boolean isRounded = (both == Simple.DOUBLE || both == Simple.FLOAT) && exact != null
-                && !JsonReading.fitsDouble(exact);
-        return isRounded ? mixed(List.of(Simple.DOUBLE, decimal(exact))) : both;
+    }
+
+    /// As [#widened], for a reader that has no tree. The same holds for [#withDecimal] and [#withText].
+    public static ValueType withInteger(ValueType known, long whole) {
+        if (known == Simple.INT64 || known == Simple.INT32 && whole == (int) whole) return known;
+        BigDecimal exact = BigDecimal.valueOf(whole);
+        return unlessRounded(common(known, known instanceof Decimal ? decimal(exact) : Simple.INT64), exact);
+    }
+
+    public static ValueType withDecimal(ValueType known, BigDecimal number, ValueType declared) {
+        boolean isExact = number.scale() <= FEW_PLACES || hasDecimal(declared) || !JsonReading.fitsDouble(number);
+        return isExact ? unlessRounded(common(known, decimal(number)), number) : common(known, Simple.DOUBLE);
+    }
+
+    public static ValueType withText(ValueType known, String text, ValueType declared) {
+        boolean isDeclared = declared == Simple.TEXT
+                || declared instanceof Mixed mixed && mixed.branches().contains(Simple.TEXT);
+        return common(known, !isDeclared && TimeValue.parse(text) instanceof TimeValue it ? it.type() : Simple.TEXT);
+    }
+
+    private static boolean hasDecimal(ValueType type) {
+        return type instanceof Decimal
+                || type instanceof Mixed mixed && mixed.branches().stream().anyMatch(Decimal.class::isInstance);
+    }
+
+    private static ValueType unlessRounded(ValueType type, BigDecimal exact) {
+        boolean isRounded = isReal(type) && !JsonReading.fitsDouble(exact);
+        return isRounded ? mixed(List.of(Simple.DOUBLE, decimal(exact))) : type;
+    }
+
+    private static boolean isReal(ValueType type) {
+        return type == Simple.DOUBLE || type == Simple.FLOAT;
     }
 
     private static Decimal decimal(BigDecimal number) {
         int scale = Math.max(0, number.scale());
-        return new Decimal(Math.max(1, number.precision() - number.scale()) + scale, scale);
+        return new Decimal(wholeDigits(number) + scale, scale);
+    }
+
+    /// The digits before a number's point, of which it has at least one.
+    public static int wholeDigits(BigDecimal number) {
+        return Math.max(1, number.precision() - number.scale());
+    }
+
+    /// The type of the elements of the lists that a type allows.
+    public static ValueType elementOf(ValueType type) {
+        for (ValueType each : type.branches()) if (each instanceof ListOf list) return list.element();
+        return Simple.UNKNOWN;
     }
 
     public static ValueType common(Collection<ValueType> types) {
@@ -127,6 +157,12 @@ public final class TypeInference {
     /// Returns the narrowest type for the values of both. The branches of unions are merged as far as they can be, at
     /// every level, so that two records become one struct with the fields of both.
     public static ValueType common(ValueType one, ValueType other) {
+        if (one == other && one instanceof Simple) return one;
+        if (one.isNumber() && other.isNumber()) return ofNumbers(one, other);
+        return one instanceof Time && merged(one, other) instanceof Time both ? both : ofBranches(one, other);
+    }
+
+    private static ValueType ofBranches(ValueType one, ValueType other) {
         var branches = new ArrayList<ValueType>(one.branches());
         branches.remove(Simple.UNKNOWN);
         for (ValueType each : other.branches()) {
@@ -179,13 +215,12 @@ public final class TypeInference {
     }
 
     private static ValueType ofNumbers(ValueType one, ValueType other) {
-        List<ValueType> both = List.of(one, other);
-        if (both.contains(Simple.DOUBLE) || both.contains(Simple.FLOAT)) return Simple.DOUBLE;
+        if (isReal(one) || isReal(other)) return Simple.DOUBLE;
         if (one instanceof Simple && other instanceof Simple) return Simple.INT64;
         Decimal first = one instanceof Decimal it ? it : new Decimal(LONG_DIGITS, 0);
         Decimal second = other instanceof Decimal it ? it : new Decimal(LONG_DIGITS, 0);
         int scale = Math.max(first.scale(), second.scale());
-        return new Decimal(Math.max(first.precision() - first.scale(), second.precision() - second.scale()) + scale,
-                scale);
+        int precision = Math.max(first.precision() - first.scale(), second.precision() - second.scale()) + scale;
+        return precision == first.precision() && scale == first.scale() ? first : new Decimal(precision, scale);
     }
 }

@@ -17,6 +17,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.records.csv.CsvCells;
 import moldau.sql.QueryMemory;
 import moldau.sql.ReadOptions;
+import moldau.sql.ResultForm;
 import moldau.sql.TopicQuery;
 import moldau.sql.TopicSource;
 
@@ -64,7 +65,7 @@ public final class SqlCommand {
                     () -> RegistryOption.open(terminal, given, cluster).forDecoding(), options, notice);
             try (var query = new TopicQuery(source, memory, given.words().getFirst())) {
                 var csv = new CsvCells(given.has("--plain"));
-                new ResultOutput(query.run(format.equals("parquet")), csv).write(format, file, terminal.out());
+                new ResultOutput(query.run(formOf(format)), csv).write(format, file, terminal.out());
                 terminal.out().flush();
                 query.remarks(given.has("--stats")).forEach(notice);
                 csv.notices("--plain").forEach(notice);
@@ -82,6 +83,14 @@ public final class SqlCommand {
             case "json", "jsonl", "ndjson" -> "json";
             case "parquet" -> "parquet";
             default -> "table";
+        };
+    }
+
+    private static ResultForm formOf(String format) {
+        return switch (format) {
+            case "parquet" -> ResultForm.PARQUET;
+            case "json" -> ResultForm.JSON;
+            default -> ResultForm.TEXTS;
         };
     }
 
