@@ -50,7 +50,7 @@ final class RecordJson implements LazyRecord.Parts {
 
     /// The record as a `where` filter is evaluated on it.
     LazyRecord searchable(Received record) {
-        return new LazyRecord(record, this, meter);
+        return new LazyRecord(record, this, decoder);
     }
 
     @Override

@@ -102,7 +102,7 @@ final class RecordSearch implements LazyRecord.Parts {
 
     private LazyRecord lazy(Received record) {
         isCounted = false;
-        return new LazyRecord(record, this, reader::need);
+        return new LazyRecord(record, this, decoder);
     }
 
     @Override

@@ -155,12 +155,12 @@ final class AvroReading {
         int index = index(node.branches().length);
         AvroNode branch = node.branches()[index];
         // Confluent's deserializer returns the value of an outermost union without its branch.
-        Boolean isUnnamed = !sink.namesBranches() || branch.isNullable ? Boolean.TRUE
+        Boolean isUnnamed = branch.isNullable ? Boolean.TRUE
                 : isStandard ? Boolean.valueOf(depth == 1) : node.union().alwaysTells(index);
-        if (isUnnamed == null) {
-            doubtfulBranch(node, index, depth);
-        } else if (isUnnamed) {
+        if (Boolean.TRUE.equals(isUnnamed) || !sink.namesBranches()) {
             value(branch, depth);
+        } else if (isUnnamed == null) {
+            doubtfulBranch(node, index, depth);
         } else {
             sink.beginBranch(counted(branch.schema.getFullName()));
             value(branch, depth);

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
+import moldau.records.value.NumberText;
 
 /// Writes the rows of one CSV file, and keeps count of the cells that a reader will not get as they were. A program
 /// that guesses types, such as pandas, ignores the quotes that mark a text.
@@ -21,12 +21,14 @@ public final class CsvCells {
     /// What pandas takes for a missing value.
     private static final Set<String> MISSING = Set.of("", "NA", "N/A", "n/a", "#N/A", "#N/A N/A", "#NA", "<NA>", "NULL",
             "null", "None", "NaN", "nan", "-NaN", "-nan", "1.#IND", "-1.#IND", "1.#QNAN", "-1.#QNAN");
-    private static final Pattern TYPED = Pattern.compile(
-            "(?i)\\s*(?:[-+]?(?:(?:\\d+\\.?\\d*|\\.\\d+)(?:e[-+]?\\d+)?|inf(?:inity)?|nan)|true|false)\\s*");
-    private static final Pattern WHOLE = Pattern.compile("0|-?[1-9]\\d{0,14}");
+    private static final int MISSING_CHARS_MAX = MISSING.stream().mapToInt(String::length).max().orElseThrow();
 
     /// What one column has had so far.
     private static final class Column {
+        private final String name;
+        private final boolean isField;
+        /// Whether an import takes its cells for a field, the key or the value.
+        private final boolean isData;
         private long guarded;
         /// Texts that a program or the import may take for something else.
         private long doubtfulTexts;
@@ -39,11 +41,22 @@ public final class CsvCells {
         private long unnamedNaNs;
         private boolean hasGaps;
         private boolean hasFractions;
+
+        Column(String name) {
+            this.name = name;
+            isField = !CsvColumns.isReserved(name);
+            isData = isField || name.equals(CsvColumns.KEY) || name.equals(CsvColumns.VALUE);
+        }
     }
 
     private final boolean isPlain;
     private final Map<String, Column> columns = new LinkedHashMap<>();
+    /// The very list that has named the cells of the last row, and what follows from it.
+    private List<String> lastNames;
+    private Column[] inOrder;
     private boolean isForImport;
+    private boolean hasNonfinite;
+    private int valueIndex;
 
     /// @param isPlain whether no text gets an apostrophe
     public CsvCells(boolean isPlain) {
@@ -51,56 +64,96 @@ public final class CsvCells {
     }
 
     static boolean looksMissing(Object cell) {
-        return cell == null || cell instanceof String text && MISSING.contains(text);
+        return cell == null || cell instanceof String text && text.length() <= MISSING_CHARS_MAX
+                && MISSING.contains(text);
     }
 
     public String header(List<String> names) {
         return CsvLine.of(names, isPlain);
     }
 
+    /// @param names is never changed, and is best the same object for all rows
     /// @param cells as [CsvLine] takes them
     /// @param isDeclared whether a schema gives the field of this name its type when it is imported
     public String row(List<String> names, List<?> cells, Predicate<String> isDeclared) {
-        // An import recognizes an export by its offsets, and only then looks for the marks of texts.
-        isForImport = names.contains(CsvColumns.OFFSET);
-        int value = names.indexOf(CsvColumns.VALUE);
-        boolean keepsNaN = names.contains(CsvColumns.NONFINITE) || value >= 0 && cells.get(value) != null;
+        if (names != lastNames) arrange(names);
+        boolean keepsNaN = hasNonfinite || valueIndex >= 0 && cells.get(valueIndex) != null;
         var written = new ArrayList<>(cells.size());
         for (Object each : cells) {
-            String name = names.get(written.size());
-            boolean isField = !CsvColumns.isReserved(name);
-            Column column = columns.computeIfAbsent(name, _ -> new Column());
-            written.add(each instanceof String text ? marked(column, text, isForImport && isField) : each);
-            boolean isData = isField || name.equals(CsvColumns.KEY) || name.equals(CsvColumns.VALUE);
-            if (isForImport && isData) see(column, each, !isField || isDeclared.test(name));
+            Column column = inOrder[written.size()];
+            written.add(each instanceof String text ? marked(column, text) : each);
+            if (isForImport && column.isData) see(column, each, isDeclared);
             if (!keepsNaN && each instanceof Double number && number.isNaN()) column.unnamedNaNs++;
         }
         return CsvLine.of(written, isPlain);
     }
 
-    private Object marked(Column column, String text, boolean isMarkedIfJson) {
+    private void arrange(List<String> names) {
+        lastNames = names;
+        inOrder = names.stream().map(each -> columns.computeIfAbsent(each, Column::new)).toArray(Column[]::new);
+        // An import recognizes an export by its offsets, and only then looks for the marks of texts.
+        isForImport = names.contains(CsvColumns.OFFSET);
+        hasNonfinite = names.contains(CsvColumns.NONFINITE);
+        valueIndex = names.indexOf(CsvColumns.VALUE);
+    }
+
+    private Object marked(Column column, String text) {
+        boolean isMarkedIfJson = isForImport && column.isField;
         boolean holdsJson = isMarkedIfJson && ExportedCell.holdsStructure(text);
         if (!isPlain && (holdsJson || CsvLine.isFormula(text))) column.guarded++;
         if (isPlain && (holdsJson || text.startsWith("'") && CsvLine.isFormula(text))) column.doubtfulTexts++;
         return isMarkedIfJson && !(isPlain && holdsJson) ? ExportedCell.of(text) : text;
     }
 
-    private void see(Column column, Object cell, boolean isDeclared) {
-        switch (cell) {
-            case null -> column.hasGaps = true;
-            case String text when !isPlain && CsvLine.isFormula(text) -> { }
-            case String text when isDeclared && WHOLE.matcher(text).matches() -> column.wholeTexts++;
-            case String text when looksMissing(text) || TYPED.matcher(text).matches() -> column.doubtfulTexts++;
-            case BigDecimal number when number.scale() <= 0 && number.precision() - number.scale() > EXACT_DIGITS ->
-                    column.longNumbers++;
-            case BigDecimal number when number.scale() <= 0 -> column.wholeNumbers += isDeclared ? 0 : 1;
-            case BigDecimal number -> {
-                column.hasFractions = true;
-                if (isRounded(number)) column.longNumbers++;
-            }
-            case Double _, CsvLine.Spelled _ -> column.hasFractions = true;
-            default -> { }
+    private void see(Column column, Object cell, Predicate<String> isDeclared) {
+        if (cell == null) column.hasGaps = true;
+        else if (cell instanceof String text) seeText(column, text, isDeclared);
+        else if (cell instanceof BigDecimal number) seeNumber(column, number, isDeclared);
+        else if (cell instanceof Double || cell instanceof CsvLine.Spelled) column.hasFractions = true;
+    }
+
+    private void seeText(Column column, String text, Predicate<String> isDeclared) {
+        if (!looksMissing(text) && !looksTyped(text) || !isPlain && CsvLine.isFormula(text)) return;
+        if (isExactlyWhole(text) && (!column.isField || isDeclared.test(column.name))) column.wholeTexts++;
+        else column.doubtfulTexts++;
+    }
+
+    private static void seeNumber(Column column, BigDecimal number, Predicate<String> isDeclared) {
+        if (number.scale() > 0) {
+            column.hasFractions = true;
+            if (isRounded(number)) column.longNumbers++;
+        } else if (number.precision() - number.scale() > EXACT_DIGITS) {
+            column.longNumbers++;
+        } else if (column.isField && !isDeclared.test(column.name)) {
+            column.wholeNumbers++;
         }
+    }
+
+    /// Whether a program that guesses types takes the text for a number or a boolean.
+    private static boolean looksTyped(String text) {
+        String word = text.trim();
+        int start = afterSign(word, 0);
+        int end = start + NumberText.digitsAt(word, start);
+        boolean hasPoint = word.startsWith(".", end);
+        if (hasPoint) end += 1 + NumberText.digitsAt(word, end + 1);
+        if (end - start == (hasPoint ? 1 : 0)) {
+            return word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false")
+                    || NumberText.notFinite(word) != null || word.substring(start).equalsIgnoreCase("nan");
+        }
+        if (end == word.length()) return true;
+        boolean hasExponent = word.charAt(end) == 'e' || word.charAt(end) == 'E';
+        return hasExponent && NumberText.isDigits(word.substring(afterSign(word, end + 1)));
+    }
+
+    private static int afterSign(String text, int index) {
+        return text.startsWith("-", index) || text.startsWith("+", index) ? index + 1 : index;
+    }
+
+    /// Whether the text is a whole number that comes back from a double with the very same characters.
+    private static boolean isExactlyWhole(String text) {
+        String digits = text.startsWith("-") ? text.substring(1) : text;
+        return text.equals("0")
+                || NumberText.isDigits(digits) && digits.length() <= EXACT_DIGITS && !digits.startsWith("0");
     }
 
     private static boolean isRounded(BigDecimal number) {

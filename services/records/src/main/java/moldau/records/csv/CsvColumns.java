@@ -2,7 +2,6 @@ package moldau.records.csv;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,6 +42,8 @@ public final class CsvColumns {
     private final boolean isChosen;
     private final boolean isPlain;
     private long nameChars;
+    /// The last result of [#names].
+    private List<String> names = List.of();
 
     /// Starts with the timestamp, partition, offset and key. [#widen] adds the other columns.
     public CsvColumns(boolean isPlain) {
@@ -68,17 +69,22 @@ public final class CsvColumns {
     /// @throws Failure if there are too many
     public void widen(RecordFields record) {
         if (isChosen) return;
-        for (String each : record.names()) {
-            if (columns.containsKey(each) || !canBeColumn(each)) continue;
-            if (columns.size() == COLUMNS_MAX) {
-                throw Failure.of(Exit.FAILED, "M-2045 COLUMNS_DO_NOT_FIT", "the records have more fields than the "
-                                + InputLimit.CSV_COLUMNS.max() + " columns of a CSV file can hold")
-                        .hint("choose the columns", "moldau consume -o csv --columns _key,_value");
-            }
-            columns.put(each, FieldPath.ofValue(each));
-            nameChars += each.length();
+        var row = new Row(record);
+        if (row.lackingField != null) {
+            for (String each : record.names()) if (!columns.containsKey(each) && canBeColumn(each)) add(each);
+            row = new Row(record);
         }
-        additions.addAll(additions(record).keySet());
+        additions.addAll(row.needs.keySet());
+    }
+
+    private void add(String field) {
+        if (columns.size() == COLUMNS_MAX) {
+            throw Failure.of(Exit.FAILED, "M-2045 COLUMNS_DO_NOT_FIT", "the records have more fields than the "
+                            + InputLimit.CSV_COLUMNS.max() + " columns of a CSV file can hold")
+                    .hint("choose the columns", "moldau consume -o csv --columns _key,_value");
+        }
+        columns.put(field, FieldPath.ofValue(field));
+        nameChars += field.length();
     }
 
     /// Adds `_value` for records that [#widen] will not see, which may be tombstones or no objects.
@@ -96,36 +102,27 @@ public final class CsvColumns {
         return nameChars;
     }
 
-    /// The cells that the record needs beside its fields, by their columns.
-    private Map<String, Object> additions(RecordFields record) {
-        var cells = new HashMap<String, Object>();
-        if (isInFields(record)) {
-            List<String> nulls = record.names().stream().filter(each -> record.object().get(each) == null).toList();
-            if (!nulls.isEmpty()) cells.put(NULLS, nulls);
-            List<String> nonfinite =
-                    record.names().stream().filter(it -> record.exported(it) instanceof Double).toList();
-            if (isPlain && !nonfinite.isEmpty()) cells.put(NONFINITE, nonfinite);
-        } else {
-            cells.put(VALUE, wholeValue(record.evolvedValue()));
+    /// Returns the same object until a column is added.
+    public List<String> names() {
+        if (names.size() < columns.size() + additions.size()) {
+            var all = new ArrayList<>(columns.keySet());
+            all.addAll(additions);
+            names = List.copyOf(all);
         }
-        List<?> headers = ExportedBytes.ofHeaders(record.stored().headers());
-        if (headers != null) cells.put(HEADERS, headers);
-        return cells;
+        return names;
+    }
+
+    /// Returns the record's line, without a line break.
+    public String row(RecordFields record, CsvCells writer) {
+        return rowOf(record).line(writer);
+    }
+
+    public Row rowOf(RecordFields record) {
+        return new Row(record);
     }
 
     private static Object wholeValue(byte[] value) {
         return value == null ? new CsvLine.Spelled(ExportedBytes.TOMBSTONE) : ExportedBytes.of(value);
-    }
-
-    private boolean isInFields(RecordFields record) {
-        for (String each : record.names()) {
-            if (RESERVED.contains(each) || !columns.containsKey(each)) return false;
-        }
-        if (hasBareNaN(record.stored().value())) return false;
-        // A row whose cells a program may save as empty could not be imported again.
-        Collection<Object> values = record.object().values();
-        return !record.isMoreThanItsFields() && !values.stream().allMatch(CsvCells::looksMissing)
-                && record.names().stream().allMatch(each -> isKeptByItsCell(record, each));
     }
 
     /// Without a schema, such a field is read as null. A value with a schema begins with a zero byte.
@@ -135,53 +132,88 @@ public final class CsvColumns {
         return text.contains("NaN") && NotFinite.occursIn(text);
     }
 
-    /// NaN and the infinities come back as numbers only if a schema or the column `_nonfinite` says so.
-    private boolean isKeptByItsCell(RecordFields record, String name) {
-        Object field = record.object().get(name);
-        return field instanceof Double ? isPlain || columns.get(name).isDeclaredIn(record) : ExportedCell.keeps(field);
-    }
+    /// One record in the columns as they are now. Its fields are examined once, however much is asked about it.
+    public final class Row {
+        private final RecordFields record;
+        /// The cells that the record needs beside its fields, by their columns.
+        private final Map<String, Object> needs = new HashMap<>();
+        /// The first field that could have a column, and has none.
+        private String lackingField;
 
-    /// The first column that this record needs and the header lacks. It is null if there is none, and always if the
-    /// user has chosen the columns.
-    public String lacking(RecordFields record) {
-        if (isChosen) return null;
-        for (String each : record.names()) if (!columns.containsKey(each) && canBeColumn(each)) return each;
-        for (String each : cells(record).keySet()) if (!additions.contains(each)) return each;
-        return null;
-    }
-
-    /// As [#additions], but `_value` stands in for a column `_nulls` that the header lacks.
-    private Map<String, Object> cells(RecordFields record) {
-        Map<String, Object> cells = additions(record);
-        if (!additions.contains(NULLS) && cells.remove(NULLS) != null) {
-            cells.put(VALUE, ExportedBytes.of(record.evolvedValue()));
+        private Row(RecordFields record) {
+            this.record = record;
+            if (isChosen) return;
+            if (!examineFields()) {
+                needs.clear();
+                needs.put(VALUE, wholeValue(record.evolvedValue()));
+            }
+            List<?> headers = ExportedBytes.ofHeaders(record.stored().headers());
+            if (headers != null) needs.put(HEADERS, headers);
         }
-        // Among the numbers of its column, such a cell is a number without being named.
-        if (!additions.contains(NONFINITE)) cells.remove(NONFINITE);
-        return cells;
-    }
 
-    public List<String> names() {
-        var names = new ArrayList<>(columns.keySet());
-        names.addAll(additions);
-        return names;
-    }
+        /// @return whether the cells of the fields give the value back
+        private boolean examineFields() {
+            Map<String, Object> fields = record.object();
+            boolean areKept = true;
+            // A row whose cells a program may save as empty could not be imported again.
+            boolean looksEmpty = true;
+            for (String name : record.names()) {
+                FieldPath path = columns.get(name);
+                Object field = fields.get(name);
+                if (path == null && lackingField == null && canBeColumn(name)) lackingField = name;
+                areKept = areKept && path != null && path.inner() != null && isKeptByItsCell(field, path);
+                looksEmpty = looksEmpty && CsvCells.looksMissing(field);
+                if (field == null) nameIn(NULLS, name);
+                if (isPlain && record.exported(name) instanceof Double) nameIn(NONFINITE, name);
+            }
+            return areKept && !looksEmpty && !hasBareNaN(record.stored().value()) && !record.isMoreThanItsFields();
+        }
 
-    /// Returns the record's line, without a line break.
-    public String row(RecordFields record, CsvCells writer) {
-        var row = new ArrayList<>(columns.size());
-        columns.forEach((name, path) -> row.add(cell(record, name, path)));
-        Map<String, Object> cells = additions.isEmpty() ? Map.of() : cells(record);
-        for (String each : additions) row.add(cells.get(each));
-        return writer.row(names(), row, name -> columns.get(name).isDeclaredIn(record));
-    }
+        /// NaN and the infinities come back as numbers only if a schema or the column `_nonfinite` says so.
+        private boolean isKeptByItsCell(Object field, FieldPath path) {
+            return field instanceof Double ? isPlain || path.isDeclaredIn(record) : ExportedCell.keeps(field);
+        }
 
-    private Object cell(RecordFields record, String name, FieldPath path) {
-        if (name.equals(HEADERS)) return ExportedBytes.ofHeaders(record.stored().headers());
-        // An import recognizes an export by its offsets, and only then looks for the marks of tombstones.
-        boolean isMarked = name.equals(VALUE) && record.stored().value() == null && columns.containsKey(OFFSET);
-        if (isMarked) return wholeValue(null);
-        if (path.inner() == null) return path.exportedIn(record);
-        return isChosen ? path.exportedIn(record) : record.exported(name);
+        @SuppressWarnings("unchecked")
+        private void nameIn(String addition, String field) {
+            ((List<String>) needs.computeIfAbsent(addition, _ -> new ArrayList<String>())).add(field);
+        }
+
+        /// As `needs`, but `_value` stands in for a column `_nulls` that the header lacks.
+        private Map<String, Object> added() {
+            if (!additions.contains(NULLS) && needs.remove(NULLS) != null) {
+                needs.put(VALUE, ExportedBytes.of(record.evolvedValue()));
+            }
+            // Among the numbers of its column, such a cell is a number without being named.
+            if (!additions.contains(NONFINITE)) needs.remove(NONFINITE);
+            return needs;
+        }
+
+        /// The first column that this record needs and the header lacks. It is null if there is none, and always if the
+        /// user has chosen the columns.
+        public String lacking() {
+            if (lackingField != null || needs.isEmpty()) return lackingField;
+            for (String each : added().keySet()) if (!additions.contains(each)) return each;
+            return null;
+        }
+
+        /// Returns the line without its line break.
+        public String line(CsvCells writer) {
+            var cells = new ArrayList<>(columns.size() + additions.size());
+            columns.forEach((name, path) -> cells.add(cell(name, path)));
+            if (!additions.isEmpty()) {
+                Map<String, Object> added = added();
+                for (String each : additions) cells.add(added.get(each));
+            }
+            return writer.row(names(), cells, name -> columns.get(name).isDeclaredIn(record));
+        }
+
+        private Object cell(String name, FieldPath path) {
+            if (!isChosen && path.inner() != null) return record.exported(name);
+            if (name.equals(HEADERS)) return ExportedBytes.ofHeaders(record.stored().headers());
+            // An import recognizes an export by its offsets, and only then looks for the marks of tombstones.
+            boolean isMarked = name.equals(VALUE) && record.stored().value() == null && columns.containsKey(OFFSET);
+            return isMarked ? wholeValue(null) : path.exportedIn(record);
+        }
     }
 }

@@ -29,6 +29,7 @@ public final class MeaningSink implements ValueSink {
     private int depth;
     /// The characters that defaults and new names have added to the value. The record's size does not bound them.
     private long chars;
+    private boolean mayDependOnForm;
     /// The plan, the selection and the sink for the next value.
     private ValuePlan plan;
     private FieldSelection wanted;
@@ -48,10 +49,17 @@ public final class MeaningSink implements ValueSink {
         out = target;
         depth = 0;
         chars = 0;
+        mayDependOnForm = false;
         return this;
     }
 
+    /// Whether the last value might have been another with the other `isReversible`, or in a sink that names branches.
+    public boolean mayDependOnForm() {
+        return mayDependOnForm;
+    }
+
     private void convert(Object stored) {
+        mayDependOnForm = true;
         Object meant = plan.scalar.meant(stored, isReversible);
         ValueTree.push(!plan.becomesList ? meant : plan.isUnwritten(stored) ? List.of() : List.of(meant), out);
     }
@@ -145,7 +153,10 @@ public final class MeaningSink implements ValueSink {
         frame.previous = null;
         if (!frame.object.added.isEmpty()) frame.seen.clear();
         if (plan.becomesList) out.beginList();
-        if (frame.object.logical != null) out = new ValueTree(false);
+        if (frame.object.logical != null) {
+            mayDependOnForm = true;
+            out = new ValueTree(false);
+        }
         out.beginObject(frame.object.name);
     }
 
@@ -207,6 +218,7 @@ public final class MeaningSink implements ValueSink {
 
     @Override
     public boolean namesBranches() {
+        mayDependOnForm = true;
         return out.namesBranches();
     }
 

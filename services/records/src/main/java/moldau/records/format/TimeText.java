@@ -18,6 +18,8 @@ public final class TimeText {
     private static final int SECONDS_LENGTH = 8;
     private static final int FRACTION_DIGITS_MAX = 9;
     private static final Pattern OFFSET = Pattern.compile("UTC|[+-]\\d\\d(?::?\\d\\d)?");
+    private static final int TIMESTAMP_LENGTH = 24;
+    private static final long DAY_MS = 86_400_000;
 
     private TimeText() {}
 
@@ -105,6 +107,23 @@ public final class TimeText {
         int number = 0;
         for (int at = start; at < end; at++) number = 10 * number + digits.charAt(at) - '0';
         return number;
+    }
+
+    /// Writes a record's timestamp as `Instant` does, whose formatter costs a good part of an export's time.
+    public static String ofMillis(long timeMs) {
+        int ofDayMs = (int) Math.floorMod(timeMs, DAY_MS);
+        int seconds = ofDayMs / 1_000;
+        int millis = ofDayMs % 1_000;
+        var text = new StringBuilder(TIMESTAMP_LENGTH).append(LocalDate.ofEpochDay(Math.floorDiv(timeMs, DAY_MS)));
+        appendTwoDigits(text.append('T'), seconds / 3_600);
+        appendTwoDigits(text.append(':'), seconds / 60 % 60);
+        appendTwoDigits(text.append(':'), seconds % 60);
+        if (millis != 0) appendTwoDigits(text.append('.').append((char) ('0' + millis / 100)), millis % 100);
+        return text.append('Z').toString();
+    }
+
+    private static void appendTwoDigits(StringBuilder text, int number) {
+        text.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
     }
 
     /// Whether a text that [#parse] accepts names a whole day.

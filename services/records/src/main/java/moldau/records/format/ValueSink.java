@@ -44,6 +44,7 @@ public interface ValueSink {
     void endObject();
 
     /// Whether the sink is told the branch of an Avro union, where the value alone would be encoded as another one.
+    /// A reader asks only where that may be so.
     default boolean namesBranches() {
         return false;
     }

@@ -2,24 +2,43 @@ package moldau.records.format;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import moldau.records.json.PlainJson;
 
 /// The sink for a reader that has to look at a value in another order than it is stored. It builds maps, lists,
 /// [NamedRecord]s and [NamedBranch]es. The leaves are null, `Boolean`, `Long`, `Float`, `Double`, `BigDecimal`,
 /// `String`, `byte[]` and [TimeValue].
 public final class ValueTree implements BoxingSink {
+    private static final int USUAL_DEPTH = 2;
+
     private final boolean namesBranches;
-    /// The unfinished lists and objects, and the names of unfinished branches.
-    private final List<Object> open = new ArrayList<>();
-    private final List<String> fields = new ArrayList<>();
+    private final boolean isComparable;
+    /// The innermost unfinished part: a list, a map, or the name of a branch. It is null outside of all.
+    private Object open;
+    /// The field of that map whose value comes next.
+    private String field;
+    /// The unfinished parts around it, each followed by its field.
+    private Object[] outer = new Object[2 * USUAL_DEPTH];
+    private int outerCount;
     private Object whole;
 
     public ValueTree(boolean namesBranches) {
+        this(namesBranches, false);
+    }
+
+    private ValueTree(boolean namesBranches, boolean isComparable) {
         this.namesBranches = namesBranches;
+        this.isComparable = isComparable;
+    }
+
+    /// Returns a sink whose tree has `BigDecimal` for all finite numbers, `Double` for others, and Base64 for bytes.
+    public static ValueTree comparable(boolean namesBranches) {
+        return new ValueTree(namesBranches, true);
     }
 
     public Object value() {
@@ -77,37 +96,71 @@ public final class ValueTree implements BoxingSink {
     @Override
     @SuppressWarnings("unchecked")
     public void put(Object value) {
-        switch (open.isEmpty() ? null : open.getLast()) {
-            case null -> whole = value;
-            case List<?> list -> ((List<Object>) list).add(value);
-            case Map<?, ?> map -> ((Map<Object, Object>) map).put(fields.removeLast(), value);
-            case Object branch -> open.set(open.size() - 1, new NamedBranch((String) branch, value));
-        }
+        if (open instanceof LinkedHashMap<?, ?> map) ((Map<String, Object>) map).put(field, value);
+        else if (open instanceof ArrayList<?> list) ((List<Object>) list).add(value);
+        else if (open == null) whole = value;
+        else open = new NamedBranch((String) open, value);
+    }
+
+    @Override
+    public void integer(long value) {
+        put(isComparable ? BigDecimal.valueOf(value) : Long.valueOf(value));
+    }
+
+    @Override
+    public void real(double value) {
+        put(isComparable && Double.isFinite(value) ? PlainJson.number(Double.toString(value)) : Double.valueOf(value));
+    }
+
+    @Override
+    public void real(float value) {
+        if (!isComparable) put(value);
+        else put(Float.isFinite(value) ? PlainJson.number(Float.toString(value)) : Double.valueOf(value));
+    }
+
+    @Override
+    public void bytes(byte[] value) {
+        put(isComparable ? Base64.getEncoder().encodeToString(value) : value);
+    }
+
+    private void begin(Object part) {
+        if (outerCount == outer.length) outer = Arrays.copyOf(outer, 2 * outerCount);
+        outer[outerCount++] = open;
+        outer[outerCount++] = field;
+        open = part;
+    }
+
+    private void end() {
+        Object part = open;
+        field = (String) outer[--outerCount];
+        open = outer[--outerCount];
+        put(part);
     }
 
     @Override
     public void beginList() {
-        open.add(new ArrayList<>());
+        begin(new ArrayList<>());
     }
 
     @Override
     public void endList() {
-        put(open.removeLast());
+        end();
     }
 
     @Override
     public void beginObject(String typeName) {
-        open.add(typeName == null ? new LinkedHashMap<>() : new NamedRecord(typeName));
+        begin(typeName == null ? new LinkedHashMap<>() : new NamedRecord(typeName));
     }
 
     @Override
     public boolean field(String name) {
-        return fields.add(name);
+        field = name;
+        return true;
     }
 
     @Override
     public void endObject() {
-        put(open.removeLast());
+        end();
     }
 
     @Override
@@ -117,11 +170,11 @@ public final class ValueTree implements BoxingSink {
 
     @Override
     public void beginBranch(String name) {
-        open.add(name);
+        begin(name);
     }
 
     @Override
     public void endBranch() {
-        put(open.removeLast());
+        end();
     }
 }

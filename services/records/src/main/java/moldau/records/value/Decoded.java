@@ -19,6 +19,7 @@ public sealed interface Decoded {
         private String text;
         private String searched;
         private Object fields;
+        private boolean isExportedAsMeant;
         private Object tree;
 
         Text(String text, String format, int id, boolean isStructure) {
@@ -42,7 +43,7 @@ public sealed interface Decoded {
                 searched = text;
                 isStructure = false;
             } else if (wanted != null) {
-                fields = RecordFields.comparable(typed.tree(wanted));
+                readFields(wanted);
                 isStructure = fields instanceof Map || fields instanceof List;
             } else if (spelling == JsonSpelling.STORED) {
                 isStructure = tree() instanceof Map || tree instanceof List;
@@ -98,8 +99,18 @@ public sealed interface Decoded {
 
         /// The fields that were wanted, as [RecordFields] has them. The value must have a schema.
         Object fields() {
-            if (fields == null) fields = RecordFields.comparable(typed.tree(FieldSelection.ALL));
+            if (fields == null) readFields(FieldSelection.ALL);
             return fields;
+        }
+
+        private void readFields(FieldSelection wanted) {
+            fields = typed.fields(ReadingPlan.Form.MEANT, wanted);
+            isExportedAsMeant = wanted.isAll() && plan().wasExportedAsMeant();
+        }
+
+        /// All fields as an export has them. Mostly that is the very object of [#fields].
+        Object exportedFields() {
+            return isExportedAsMeant ? fields : typed.fields(ReadingPlan.Form.EXPORTED, FieldSelection.ALL);
         }
     }
 

@@ -48,6 +48,7 @@ public final class ExportedBytes {
     ///
     /// @return null if there are none
     public static List<Map<String, Object>> ofHeaders(List<Header> headers) {
+        if (headers.isEmpty()) return null;
         List<Map<String, Object>> all = headers.stream()
                 .filter(each -> !SchemaMark.KEY.isNamedBy(each) && !SchemaMark.VALUE.isNamedBy(each))
                 .map(each -> PlainJson.object("key", each.key(), "value", of(each.valueBytes()))).toList();

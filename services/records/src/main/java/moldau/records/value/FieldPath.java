@@ -2,7 +2,6 @@ package moldau.records.value;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +11,7 @@ import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.client.Received;
 import moldau.records.format.NamedRecord;
+import moldau.records.format.TimeText;
 import moldau.records.format.TimeValue;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
@@ -39,6 +39,7 @@ public final class FieldPath {
     private static final String EACH = "*";
     /// Below this depth, all fields of a value are decoded.
     private static final int SELECTED_DEPTH_MAX = 16;
+    private static final int INDEX_DIGITS_MAX = 6;
 
     /// What a path with `*` has found. It is a list like any other, but for a comparison, which looks at each element.
     private static final class Matches extends ArrayList<Object> {
@@ -107,7 +108,7 @@ public final class FieldPath {
         return switch (part) {
             case PARTITION -> BigDecimal.valueOf(record.partition());
             case OFFSET -> BigDecimal.valueOf(record.offset());
-            case TIMESTAMP -> record.timestampMs() < 0 ? null : Instant.ofEpochMilli(record.timestampMs()).toString();
+            case TIMESTAMP -> record.timestampMs() < 0 ? null : TimeText.ofMillis(record.timestampMs());
             case HEADER -> header(record);
             case KEY -> inner == null ? fields.keyText() : within(fields.key(), inner);
             case VALUE -> inner == null ? fields.valueText() : inValue(fields);
@@ -130,8 +131,7 @@ public final class FieldPath {
 
     /// Whether the record's schema declares the outermost field that this path names.
     public boolean isDeclaredIn(RecordFields fields) {
-        return inner != null && part != Part.HEADER && fields.type(part == Part.KEY).branches().stream()
-                .anyMatch(each -> each.field(outermost) != ValueType.Simple.UNKNOWN);
+        return inner != null && part != Part.HEADER && fields.declares(part == Part.KEY, outermost);
     }
 
     /// Whether the record has this part, even if only as a null, or its schema declares it.
@@ -179,11 +179,15 @@ public final class FieldPath {
         if (name.equals(EACH)) return withinEach(structure, dot < 0 ? null : path.substring(dot + 1));
         Object child = switch (structure) {
             case Map<?, ?> map -> map.get(name);
-            case List<?> list when name.matches("\\d{1,6}") && Integer.parseInt(name) < list.size() ->
+            case List<?> list when isIndex(name) && Integer.parseInt(name) < list.size() ->
                     list.get(Integer.parseInt(name));
             case null, default -> null;
         };
         return dot < 0 || child == null ? child : within(child, path.substring(dot + 1));
+    }
+
+    private static boolean isIndex(String name) {
+        return name.length() <= INDEX_DIGITS_MAX && NumberText.isDigits(name);
     }
 
     /// A renamed field is also found by the name that it was written with, because a whole value shows that name.

@@ -2,7 +2,6 @@ package moldau.records.value;
 
 import moldau.client.Received;
 import moldau.records.json.FieldSelection;
-import moldau.records.json.MemoryMeter;
 
 /// A record that is decoded only as far as a condition, and then its reader, ask for. For one thread.
 public final class LazyRecord {
@@ -29,11 +28,11 @@ public final class LazyRecord {
     private FieldSelection selected;
     private Decoded value;
 
-    /// @param meter is charged for the memory of parsing
-    public LazyRecord(Received stored, Parts parts, MemoryMeter meter) {
+    /// @param decoder lends its plans for JSON that names no schema, and its meter is charged for parsing that
+    public LazyRecord(Received stored, Parts parts, RecordDecoder decoder) {
         this.stored = stored;
         this.parts = parts;
-        this.fields = new RecordFields(stored, meter);
+        this.fields = new RecordFields(stored, decoder.jsonPlans());
     }
 
     /// A record in which nothing is left to decode.
@@ -78,10 +77,11 @@ public final class LazyRecord {
     private void decodeValue(FieldSelection wanted) {
         if (selected == wanted || selected == FieldSelection.ALL) return;
         boolean isLarge = stored.value() != null && stored.value().length > PARTIAL_BYTES_MAX;
-        value = parts.value(stored, isLarge ? FieldSelection.ALL : wanted);
-        Decoded.Text text = value instanceof Decoded.Text it ? it : null;
-        selected = isLarge || text == null || text.plan() == null ? FieldSelection.ALL : wanted;
-        fields.setValue(text);
+        boolean hasNoSchema = selected != null && !(value instanceof Decoded.Text it && it.plan() != null);
+        selected = isLarge ? FieldSelection.ALL : wanted;
+        // Only a value with a schema depends on the selection, and the parts must not see a failure twice.
+        if (!hasNoSchema) value = parts.value(stored, selected);
+        fields.setValue(value instanceof Decoded.Text text ? text : null, selected);
         if (value instanceof Decoded.Undecodable(String why) && !startsLikeJson(stored.value())) {
             fields.setUndecodable(false, why);
         }

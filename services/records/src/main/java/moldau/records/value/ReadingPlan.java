@@ -98,6 +98,11 @@ public final class ReadingPlan {
         }
     }
 
+    /// Whether the value that was last read as [Form#MEANT] is known to be the same as [Form#EXPORTED].
+    boolean wasExportedAsMeant() {
+        return !evolved.isOpen() && !sink(Form.MEANT).mayDependOnForm();
+    }
+
     static String mismatch(String schemaName, IllegalArgumentException e) {
         return "the data does not match schema " + schemaName + ": " + e.getMessage();
     }

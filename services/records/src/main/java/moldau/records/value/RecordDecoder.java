@@ -177,8 +177,13 @@ public final class RecordDecoder {
         return valueAs == ReadAs.JSON ? json.plain(bytes) : json.typed(bytes);
     }
 
+    JsonPlans jsonPlans() {
+        return json;
+    }
+
     /// The record with text in the place of what was decoded.
     public static Received readable(Received record, Decoded key, Decoded value) {
+        if (key == null && value == null) return record;
         return new Received(record.topic(), record.partition(), record.offset(), record.timestampMs(),
                 record.appendTime(), bytes(key, record.key()), bytes(value, record.value()), record.headers(),
                 record.leaderEpoch());

@@ -3,7 +3,6 @@ package moldau.records.value;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import moldau.base.Utf8Text;
 import moldau.client.Received;
 import moldau.records.format.NamedBranch;
 import moldau.records.format.TimeValue;
-import moldau.records.format.ValueTree;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
@@ -32,7 +30,10 @@ public final class RecordFields {
     public record Flaw(String text, boolean isCorrupt) {}
 
     private final Received stored;
-    private final MemoryMeter meter;
+    /// Null until they are needed, unless a decoder has lent its own.
+    private JsonPlans plans;
+    /// The fields of the value that may be looked at.
+    private FieldSelection selected = FieldSelection.ALL;
     /// The key and the value are each an object, a list, a [Flaw], or null if the record has none.
     private Object key = UNPARSED;
     private Object value = UNPARSED;
@@ -40,19 +41,24 @@ public final class RecordFields {
     /// The value as [#value] has read it; null if it has no fields.
     private TypedValue typedValue;
     private Object exportedValue = UNPARSED;
+    private Set<String> names;
     private Flaw undecodable;
     /// The decoded key and value. Each is null unless it was decoded.
     private Decoded.Text decodedKey;
     private Decoded.Text decodedValue;
 
     public RecordFields(Received record) {
-        this(record, MemoryMeter.UNLIMITED);
+        this(record, null);
     }
 
-    /// @param meter is charged for the memory of parsing
-    RecordFields(Received record, MemoryMeter meter) {
-        this.meter = meter;
+    RecordFields(Received record, JsonPlans plans) {
+        this.plans = plans;
         this.stored = record;
+    }
+
+    private JsonPlans plans() {
+        if (plans == null) plans = new JsonPlans(MemoryMeter.UNLIMITED);
+        return plans;
     }
 
     void setKey(Decoded.Text decoded) {
@@ -60,8 +66,11 @@ public final class RecordFields {
         key = UNPARSED;
     }
 
-    void setValue(Decoded.Text decoded) {
+    /// @param decoded null if the value is read as it is stored
+    void setValue(Decoded.Text decoded, FieldSelection wanted) {
         decodedValue = decoded;
+        selected = wanted;
+        names = null;
         value = UNPARSED;
         writtenValue = UNPARSED;
         exportedValue = UNPARSED;
@@ -111,7 +120,9 @@ public final class RecordFields {
         if (value() == null) return decodedValue != null;
         if (!hasSchema()) return carriesSchema();
         if (!(exportedValue() instanceof Map<?, ?> exported) || NamedBranch.occursIn(exported)) return true;
-        return names().stream().anyMatch(name -> !isAlike(exported(name), exported.get(name)));
+        if (exported == value) return false;
+        for (String name : names()) if (!isAlike(exported(name), exported.get(name))) return true;
+        return false;
     }
 
     private boolean carriesSchema() {
@@ -124,9 +135,7 @@ public final class RecordFields {
     }
 
     private Object exportedValue() {
-        if (exportedValue == UNPARSED) {
-            exportedValue = comparable(decodedValue.typed().tree(ReadingPlan.Form.EXPORTED, FieldSelection.ALL));
-        }
+        if (exportedValue == UNPARSED) exportedValue = decodedValue.exportedFields();
         return exportedValue;
     }
 
@@ -134,7 +143,7 @@ public final class RecordFields {
     /// times, and all parts of objects and lists, are as in a whole value.
     public Object exported(String name) {
         Object meant = object().get(name);
-        if (!hasSchema()) return meant instanceof TimeValue time ? time.toString() : meant;
+        if (!hasSchema() || exportedValue() == value) return meant instanceof TimeValue time ? time.toString() : meant;
         Object stored = exportedValue() instanceof Map<?, ?> fields ? fields.get(name) : null;
         if (meant instanceof TimeValue time) return stored instanceof String text ? text : time.toString();
         boolean isNested = (meant instanceof Map || meant instanceof List) && !NamedBranch.occursIn(stored);
@@ -145,6 +154,14 @@ public final class RecordFields {
     ValueType type(boolean isKey) {
         TypedValue typed = isKey ? decodedKey == null ? null : decodedKey.typed() : value() == null ? null : typedValue;
         return typed == null ? ValueType.Simple.UNKNOWN : typed.type();
+    }
+
+    /// Whether the schema of the key or the value gives an outermost field a type.
+    boolean declares(boolean isKey, String field) {
+        ValueType type = type(isKey);
+        if (type == ValueType.Simple.UNKNOWN) return false;
+        for (ValueType each : type.branches()) if (each.field(field) != ValueType.Simple.UNKNOWN) return true;
+        return false;
     }
 
     /// See [ReadingPlan#doubtAbout].
@@ -188,8 +205,8 @@ public final class RecordFields {
     Object writtenValue() {
         if (writtenValue != UNPARSED) return writtenValue;
         if (value() == null || !hasEvolved() && !carriesSchema()) return null;
-        TypedValue whole = hasSchema() ? typedValue : new JsonPlans(meter).plain(ByteBuffer.wrap(exactValue()));
-        writtenValue = comparable(whole.tree(ReadingPlan.Form.MEANT_AS_WRITTEN, FieldSelection.ALL));
+        TypedValue whole = hasSchema() ? typedValue : plans().plain(ByteBuffer.wrap(exactValue()));
+        writtenValue = whole.fields(ReadingPlan.Form.MEANT_AS_WRITTEN, FieldSelection.ALL);
         return writtenValue;
     }
 
@@ -202,9 +219,11 @@ public final class RecordFields {
     /// The names of those fields. An older record has them in the order of the latest schema.
     public Set<String> names() {
         if (!hasEvolved() || !(type(false) instanceof ValueType.Struct latest)) return object().keySet();
-        var names = new LinkedHashSet<>(latest.fields().keySet());
-        names.retainAll(object().keySet());
-        names.addAll(object().keySet());
+        if (names == null) {
+            names = new LinkedHashSet<>(latest.fields().keySet());
+            names.retainAll(object().keySet());
+            names.addAll(object().keySet());
+        }
         return names;
     }
 
@@ -238,17 +257,6 @@ public final class RecordFields {
         return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /// Gives a [ValueTree] one class for all finite numbers, and Base64 for bytes.
-    static Object comparable(Object tree) {
-        return ValueTree.mapped(tree, leaf -> switch (leaf) {
-            case Long whole -> BigDecimal.valueOf(whole);
-            case Float _, Double _ -> Double.isFinite(((Number) leaf).doubleValue()) ? PlainJson.number(leaf.toString())
-                    : Double.valueOf(leaf.toString());
-            case byte[] bytes -> Base64.getEncoder().encodeToString(bytes);
-            default -> leaf;
-        });
-    }
-
     private Object structure(boolean isKey, Decoded.Text decoded, byte[] otherwise) {
         String part = isKey ? "the key is " : "the value is ";
         boolean isTyped = decoded != null && decoded.typed() != null;
@@ -263,22 +271,35 @@ public final class RecordFields {
             boolean isBinary = decoded == null && (text.indexOf('\0') >= 0 || text.indexOf('\ufffd') >= 0);
             return new Flaw(part + (isBinary ? "binary data" : "not a JSON object"), isBinary);
         }
+        boolean isChosen = decoded != null && decoded.format().equals(ReadAs.JSON.name());
         try {
-            // Bytes that are not UTF-8 do not hide the other fields.
-            byte[] valid = Utf8Text.isValid(bytes) ? bytes : text(bytes).getBytes(StandardCharsets.UTF_8);
-            var plans = new JsonPlans(meter);
-            boolean isChosen = decoded != null && decoded.format().equals(ReadAs.JSON.name());
-            TypedValue typed = isChosen ? plans.plain(ByteBuffer.wrap(valid)) : plans.typed(ByteBuffer.wrap(valid));
-            Object tree = typed.tree(FieldSelection.ALL);
-            if (!(tree instanceof Map || tree instanceof List)) {
-                typed = plans.plain(ByteBuffer.wrap(valid));
-                tree = typed.tree(FieldSelection.ALL);
-            }
-            if (!isKey) typedValue = typed;
-            return comparable(tree);
+            return parsedLeniently(bytes, isKey, isChosen);
         } catch (IllegalArgumentException e) {
             return new Flaw(part + e.getMessage(), true);
         }
+    }
+
+    /// Bytes that are not UTF-8 do not hide the other fields. The parser refuses them, so only then are they sought.
+    private Object parsedLeniently(byte[] json, boolean isKey, boolean isChosen) {
+        try {
+            return parsed(json, isKey, isChosen);
+        } catch (IllegalArgumentException e) {
+            if (Utf8Text.isValid(json)) throw e;
+            return parsed(text(json).getBytes(StandardCharsets.UTF_8), isKey, isChosen);
+        }
+    }
+
+    /// @param isChosen whether the user has asked for the JSON as it is, also if it carries a schema
+    private Object parsed(byte[] json, boolean isKey, boolean isChosen) {
+        FieldSelection wanted = isKey ? FieldSelection.ALL : selected;
+        TypedValue typed = isChosen ? plans().plain(ByteBuffer.wrap(json)) : plans().typed(ByteBuffer.wrap(json));
+        Object tree = typed.fields(ReadingPlan.Form.MEANT, wanted);
+        if (!(tree instanceof Map || tree instanceof List)) {
+            typed = plans().plain(ByteBuffer.wrap(json));
+            tree = typed.fields(ReadingPlan.Form.MEANT, wanted);
+        }
+        if (!isKey) typedValue = typed;
+        return tree;
     }
 
     private static boolean beginsLikeJson(byte[] bytes) {

@@ -34,7 +34,12 @@ public record TypedValue(ReadingPlan plan, ByteBuffer payload) {
     }
 
     Object tree(ReadingPlan.Form form, FieldSelection wanted) {
-        return tree(form, wanted, new ValueTree(form == ReadingPlan.Form.EXPORTED));
+        return tree(form, wanted, new ValueTree(false));
+    }
+
+    /// Returns the wanted fields as [RecordFields] has them.
+    Object fields(ReadingPlan.Form form, FieldSelection wanted) {
+        return tree(form, wanted, ValueTree.comparable(form == ReadingPlan.Form.EXPORTED));
     }
 
     private Object tree(ReadingPlan.Form form, FieldSelection wanted, ValueTree tree) {

@@ -101,7 +101,8 @@ public final class Consume {
         var decoding = new Decoding(terminal, given, cluster);
         var printer = new RecordPrinter(terminal, given, decoding);
         if (given.has("--share")) {
-            ConsumeQueue.run(terminal, given, cluster, wanted.words(), span.equals(Span.BEGINNING), printer::print);
+            ConsumeQueue.run(terminal, given, cluster, wanted.words(), span.equals(Span.BEGINNING),
+                    printer::printShared);
             return Exit.OK;
         }
         var settings = new HashMap<String, String>();
@@ -136,6 +137,7 @@ public final class Consume {
         boolean commits = given.pairs("-X").containsKey("group.id");
         if (!commits) settings.put("enable.auto.commit", "false");
         if (!cluster.settings().containsKey(OFFSET_RESET)) settings.put(OFFSET_RESET, "earliest");
+        reading.preferLongPolls();
         try (PlainConsumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             Map<TopicPartition, Long> to = !hasEnd ? null : new TreeMap<>(

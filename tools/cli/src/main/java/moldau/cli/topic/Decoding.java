@@ -14,7 +14,6 @@ import moldau.client.Received;
 import moldau.records.condition.SearchBounds;
 import moldau.records.condition.Where;
 import moldau.records.json.FieldSelection;
-import moldau.records.json.MemoryMeter;
 import moldau.records.value.Decoded;
 import moldau.records.value.LatestSchemas;
 import moldau.records.value.LazyRecord;
@@ -31,6 +30,7 @@ final class Decoding implements LazyRecord.Parts {
     /// Limits the warnings about undecodable records, because a topic in another format would cause one per record.
     private static final int WARNINGS_MAX = 10;
 
+    /// @param record with the text of what was decoded, unless it becomes a row of a table
     /// @param isKeyJson whether the key was decoded to an object or a list; so with `isValueJson`
     /// @param fields null unless the record becomes a row of a table
     record Printed(Received record, boolean isKeyJson, boolean isValueJson, RecordFields fields) {}
@@ -102,7 +102,7 @@ final class Decoding implements LazyRecord.Parts {
         ReadAs keyAs = choices.key(record.topic());
         ReadAs valueAs = choices.value(record.topic());
         decoder.readAs(keyAs, valueAs);
-        var lazy = new LazyRecord(record, this, MemoryMeter.UNLIMITED);
+        var lazy = new LazyRecord(record, this, decoder);
         if (!wanted.matches(lazy)) {
             if (skips || wanted.unread().lastCorruption() == null) return null;
             unreadTold = wanted.unread().count();
@@ -113,8 +113,25 @@ final class Decoding implements LazyRecord.Parts {
         matches++;
         Decoded key = decodes || keyAs != null ? lazy.key() : null;
         Decoded value = decodes || valueAs != null ? told(lazy.value(), record, "value") : null;
-        RecordFields fields = use == Use.TABLE ? lazy.whole() : null;
-        return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value), fields);
+        if (use == Use.TABLE) return new Printed(record, false, false, lazy.whole());
+        return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value), null);
+    }
+
+    /// Decodes a record that [#apply] has returned before, and says nothing about it again.
+    RecordFields fieldsAgain(Received record) {
+        decoder.readAs(choices.key(record.topic()), choices.value(record.topic()));
+        var quiet = new LazyRecord.Parts() {
+            @Override
+            public Decoded key(Received stored) {
+                return answered(decoder.key(stored));
+            }
+
+            @Override
+            public Decoded value(Received stored, FieldSelection fields) {
+                return Decoding.this.value(stored, fields);
+            }
+        };
+        return new LazyRecord(record, quiet, decoder).whole();
     }
 
     /// Where the records that match `--where` can be; null without that option.

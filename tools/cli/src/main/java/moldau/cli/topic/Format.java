@@ -1,6 +1,5 @@
 package moldau.cli.topic;
 
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -8,8 +7,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import moldau.cli.options.Grammar;
 import moldau.client.Received;
 import moldau.records.json.PlainJson;
@@ -34,6 +35,7 @@ final class Format {
     record Piece(char field, String text) {}
 
     private final List<Piece> pieces = new ArrayList<>();
+    private final Map<String, DateTimeFormatter> timePatterns = new HashMap<>();
 
     private Format() {}
 
@@ -62,7 +64,7 @@ final class Format {
                     how = text.substring(i + 2, end);
                     i = end;
                 }
-                check(next, how, grammar);
+                format.check(next, how, grammar);
                 if (!plain.isEmpty()) format.pieces.add(new Piece((char) 0, plain.toString()));
                 plain.setLength(0);
                 format.pieces.add(new Piece(next, how));
@@ -74,7 +76,7 @@ final class Format {
         return format;
     }
 
-    private static void check(char field, String how, Grammar grammar) {
+    private void check(char field, String how, Grammar grammar) {
         if (field == 'd') {
             time(0, how, grammar);
         } else if ("kvh".indexOf(field) >= 0 && !BYTES.contains(how)) {
@@ -84,7 +86,7 @@ final class Format {
         }
     }
 
-    private static void time(long ms, String how, Grammar grammar) {
+    private void time(long ms, String how, Grammar grammar) {
         try {
             time(ms, how);
         } catch (IllegalArgumentException | DateTimeException e) {
@@ -96,7 +98,7 @@ final class Format {
         return pieces;
     }
 
-    void print(PrintStream out, Received record) {
+    void print(PrintBuffer out, Received record) {
         for (Piece each : pieces) {
             switch (each.field()) {
                 case 0 -> out.print(each.text());
@@ -114,7 +116,7 @@ final class Format {
         }
     }
 
-    private static void headers(PrintStream out, List<Header> headers, String how) {
+    private static void headers(PrintBuffer out, List<Header> headers, String how) {
         String comma = "";
         for (Header each : headers) {
             out.print(comma + each.key() + "=");
@@ -123,27 +125,21 @@ final class Format {
         }
     }
 
-    private static String time(long ms, String how) {
+    private String time(long ms, String how) {
         if (how.isEmpty()) return Long.toString(ms);
         Instant at = Instant.ofEpochMilli(ms);
         if (how.equals("iso")) return at.toString();
-        return DateTimeFormatter.ofPattern(how).withZone(ZoneId.systemDefault()).format(at);
+        return timePatterns.computeIfAbsent(how, it -> DateTimeFormatter.ofPattern(it).withZone(ZoneId.systemDefault()))
+                .format(at);
     }
 
-    private static void bytes(PrintStream out, byte[] bytes, String how) {
+    private static void bytes(PrintBuffer out, byte[] bytes, String how) {
         if (bytes == null) return;
         switch (how) {
             case "hex" -> out.print(HexFormat.of().formatHex(bytes));
             case "base64" -> out.print(Base64.getEncoder().encodeToString(bytes));
             case "json" -> out.print(PlainJson.write(new String(bytes, StandardCharsets.UTF_8)));
-            default -> out.write(bytes, 0, bytes.length);
+            default -> out.write(bytes);
         }
-    }
-
-    /// As text if it is UTF-8.
-    ///
-    /// @return null if there is nothing
-    static String text(byte[] bytes) {
-        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 }

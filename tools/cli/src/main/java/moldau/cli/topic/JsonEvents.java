@@ -10,7 +10,6 @@ import moldau.base.Printable;
 import moldau.base.Spelling;
 import moldau.base.failure.Failure;
 import moldau.base.failure.InputLimit;
-import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
 import moldau.records.format.TimeText;
 import moldau.records.input.InputProblems;
@@ -39,7 +38,7 @@ import tools.jackson.core.json.JsonReadFeature;
 /// it is. Bytes that are no text stand in `keyBase64` and `valueBase64`, which then count.
 /// The output of `kcat -J` is read too, which has `payload`, `ts` and a flat list of headers.
 final class JsonEvents {
-    private static final String BASE64 = "Base64";
+    static final String BASE64 = "Base64";
     private static final List<String> FIELDS = List.of("topic", "partition", "offset", "timestamp", "key", "value",
             "headers", "key" + BASE64, "value" + BASE64);
     private static final int DIGITS_MAX = 18;
@@ -161,15 +160,6 @@ final class JsonEvents {
             throw new IllegalArgumentException(quoted, e);
         }
         throw new IllegalArgumentException(quoted);
-    }
-
-    /// Writes a key or a value: as text, and if it is none also byte by byte.
-    static void put(JsonObject json, String name, byte[] bytes) {
-        String text = Format.text(bytes);
-        json.with(name, text);
-        boolean isText = text == null || text.indexOf('\uFFFD') < 0
-                || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8));
-        if (!isText) json.with(name + BASE64, Base64.getEncoder().encodeToString(bytes));
     }
 
     private static Failure bad(long number, String why) {

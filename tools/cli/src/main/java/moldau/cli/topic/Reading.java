@@ -28,6 +28,9 @@ import moldau.records.range.TransactionWait;
 final class Reading {
     private static final Duration WAIT = Duration.ofMillis(500);
     private static final Duration JOINING_WAIT = Duration.ofMillis(20);
+    private static final int LONG_POLL_RECORDS = 10_000;
+    /// The records of one poll still fit into the processor's cache.
+    private static final int LONG_POLL_BYTES = 1 << 20;
 
     final Terminal terminal;
     private final ClusterClients cluster;
@@ -36,6 +39,7 @@ final class Reading {
     private long left;
     private Map<TopicPartition, Long> from = Map.of();
     private boolean stopsAtCurrentEnds;
+    private boolean hasLongPolls;
     private Map<String, String> finderSettings;
     private Supplier<RecordSink> finder;
 
@@ -52,6 +56,14 @@ final class Reading {
         finderSettings = new HashMap<>(settings);
         finderSettings.put("enable.auto.commit", "false");
         finder = sink;
+    }
+
+    /// Lets the consumers that are opened from now on return more records at once, which spares much work for each
+    /// poll. It is not for a member of a group, which must poll in time also while its output is read slowly.
+    void preferLongPolls() {
+        hasLongPolls = true;
+        boolean wantsFew = left < LONG_POLL_RECORDS;
+        if (!wantsFew) cluster.prefer("max.poll.records", Integer.toString(LONG_POLL_RECORDS));
     }
 
     /// What comes before is passed over.
@@ -108,6 +120,7 @@ final class Reading {
     /// @param to where to stop in each partition; null to go on
     void until(PlainConsumer consumer, Map<TopicPartition, Long> to) {
         if (to != null && isStrict()) consumer.failAtLostPositions();
+        if (hasLongPolls) consumer.limitPolls(LONG_POLL_BYTES);
         ClusterAdmin admin = cluster.admin();
         var transactions = new TransactionWait(consumer, admin, admin.links().timeoutMs(), this::say);
         try {
@@ -120,7 +133,7 @@ final class Reading {
                 else sink.flush(() -> to != null && findColumns(consumer, to));
                 if (records.isEmpty() && stopsAtCurrentEnds) transactions.check(to);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             sink.abandon();
             throw e;
         }
@@ -154,6 +167,7 @@ final class Reading {
         if (!goesOn() || isAt(consumer, to)) return true;
         var ahead = new Reading(terminal, cluster, finder.get(), stopping, left);
         ahead.from = from;
+        ahead.hasLongPolls = hasLongPolls;
         ahead.stopsAtCurrentEnds = stopsAtCurrentEnds;
         try (PlainConsumer second = cluster.consumer(finderSettings)) {
             second.assign(consumer.assignment());

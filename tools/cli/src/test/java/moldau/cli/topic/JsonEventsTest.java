@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.List;
 import moldau.base.failure.Failure;
-import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
+import moldau.client.Received;
 import moldau.records.input.InputTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,11 +43,12 @@ class JsonEventsTest {
     @Test
     void bytesThatAreNoTextComeBackAsTheyWere() {
         byte[] bytes = {'x', (byte) 0xff, (byte) 0x80, 1, 'y'};
-        JsonObject json = new JsonObject();
-        JsonEvents.put(json, "key", bytes);
-        JsonEvents.put(json, "value", "für".getBytes(StandardCharsets.UTF_8));
+        byte[] text = "für".getBytes(StandardCharsets.UTF_8);
+        var record = new Received("clicks", 0, 0, 0, false, bytes, text, List.of(), 0);
+        var line = new ByteArrayOutputStream();
+        new JsonPrinter(line).print(new Decoding.Printed(record, false, false, null));
 
-        Event event = read(json.toString());
+        Event event = read(line.toString(StandardCharsets.UTF_8).strip());
 
         assertArrayEquals(bytes, event.key());
         assertArrayEquals("für".getBytes(StandardCharsets.UTF_8), event.value());

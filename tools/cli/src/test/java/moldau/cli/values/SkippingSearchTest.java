@@ -23,7 +23,6 @@ import moldau.client.Event;
 import moldau.client.Received;
 import moldau.records.condition.Where;
 import moldau.records.json.FieldSelection;
-import moldau.records.json.MemoryMeter;
 import moldau.records.json.PlainJson;
 import moldau.records.value.Decoded;
 import moldau.records.value.FieldPath;
@@ -106,7 +105,7 @@ class SkippingSearchTest {
             events.add(event);
             var record = new Received("changes", event.partition(), ends[event.partition()]++, event.timestampMs(),
                     false, event.key(), value, event.headers(), 0);
-            ALL.add(new LazyRecord(record, parts, MemoryMeter.UNLIMITED).whole());
+            ALL.add(new LazyRecord(record, parts, parts.decoder).whole());
         }
         for (int i = 0; i < RECORDS; i += 60) ways.write(events.subList(i, i + 60));
     }
@@ -225,7 +224,7 @@ class SkippingSearchTest {
         for (int id = 0; id < 100; id++) {
             var record = new Received("changes", 0, id, 0, false, keys.encode("{\"id\":" + id + "}"),
                     "{\"total\":1}".getBytes(UTF_8), List.of(), 0);
-            assertEquals(id == 7, where.matches(new LazyRecord(record, parts, MemoryMeter.UNLIMITED)));
+            assertEquals(id == 7, where.matches(new LazyRecord(record, parts, parts.decoder)));
         }
         assertEquals(2, parts.values, "the match, and the first record, which shows that the field exists");
     }
