@@ -74,7 +74,10 @@ public enum SchemaMark {
     }
 
     public static byte[] before(int id, byte[] payload) {
-        return ByteBuffer.allocate(1 + Integer.BYTES + payload.length).put((byte) 0).putInt(id).put(payload).array();
+        var marked = new byte[1 + Integer.BYTES + payload.length];
+        for (int i = 0; i < Integer.BYTES; i++) marked[Integer.BYTES - i] = (byte) (id >> Byte.SIZE * i);
+        System.arraycopy(payload, 0, marked, 1 + Integer.BYTES, payload.length);
+        return marked;
     }
 
     @Override

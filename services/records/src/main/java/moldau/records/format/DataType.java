@@ -198,6 +198,8 @@ public sealed interface DataType {
         private final ConnectMetadata connect;
         /// Null unless it is a record of Avro.
         private AvroRules avro;
+        /// Null until it is needed.
+        private volatile List<String> convertible;
 
         public Fields(String name, ConnectMetadata connect) {
             this.name = name;
@@ -244,6 +246,14 @@ public sealed interface DataType {
 
         public Declaration declaration(String field) {
             return declarations.getOrDefault(field, Declaration.OPEN);
+        }
+
+        /// The fields that may hold a time or a float, at any level. Users spell those in several ways.
+        public List<String> convertible() {
+            if (convertible != null) return convertible;
+            Set<DataType> plain = Set.of(Simple.ANY, Simple.BOOLEAN, Simple.INT32, Simple.INT64, Simple.TEXT);
+            convertible = types.keySet().stream().filter(each -> !plain.contains(types.get(each))).toList();
+            return convertible;
         }
 
         /// Returns the fields' types by name, in the order of the schema.

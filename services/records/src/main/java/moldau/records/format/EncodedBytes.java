@@ -1,15 +1,10 @@
 package moldau.records.format;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// The bytes of a value while it is encoded, with the spellings of numbers that Avro and Protobuf share. Unlike their
 /// libraries' streams, it can take back a union's branch that did not fit, and put a length before what it has written.
 public final class EncodedBytes {
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int FIRST_BYTES = 160;
     private static final int VARINT_BYTES_MAX = 10;
 
@@ -48,15 +43,17 @@ public final class EncodedBytes {
     }
 
     public void fixed32(int bits) {
-        reserve(Integer.BYTES);
-        INT.set(bytes, size, bits);
-        size += Integer.BYTES;
+        fixed(bits, Integer.BYTES);
     }
 
     public void fixed64(long bits) {
-        reserve(Long.BYTES);
-        LONG.set(bytes, size, bits);
-        size += Long.BYTES;
+        fixed(bits, Long.BYTES);
+    }
+
+    private void fixed(long bits, int width) {
+        reserve(width);
+        for (int i = 0; i < width; i++) bytes[size + i] = (byte) (bits >> Byte.SIZE * i);
+        size += width;
     }
 
     public void put(byte[] more) {

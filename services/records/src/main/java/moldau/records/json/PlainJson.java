@@ -137,7 +137,8 @@ public final class PlainJson {
                 while (parser.nextToken() != JsonToken.END_ARRAY) list.add(value(parser));
                 yield list;
             }
-            case VALUE_NUMBER_INT -> number(parser);
+            case VALUE_NUMBER_INT -> parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? number(parser)
+                    : BigDecimal.valueOf(parser.getLongValue());
             case VALUE_NUMBER_FLOAT -> isNotFinite(parser) ? Double.valueOf(parser.getDoubleValue()) : number(parser);
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;

@@ -78,6 +78,18 @@ public final class ReusedParser extends UTF8StreamJsonParser {
         return true;
     }
 
+    /// Jackson widens each byte of a string to a character, which Java then narrows again.
+    @Override
+    protected String _finishAndReturnString() {
+        byte[] bytes = _inputBuffer;
+        int end = _inputPtr;
+        while (end < _inputEnd && bytes[end] >= ' ' && bytes[end] != '"' && bytes[end] != '\\') end++;
+        if (end == _inputEnd || bytes[end] != '"') return super._finishAndReturnString();
+        String text = _textBuffer.resetWithASCII(bytes, _inputPtr, end - _inputPtr);
+        _inputPtr = end + 1;
+        return text;
+    }
+
     /// Whether the current token is a number with an exponent.
     public boolean hasExponent() {
         return _expLength > 0;

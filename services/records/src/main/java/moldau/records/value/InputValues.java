@@ -13,6 +13,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,19 +116,22 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
     }
 
     private Object fields(Map<?, ?> fields, DataType type, SchemaType format) {
+        // An object with one field may name a branch. Of others, only the fields that could change are looked at.
+        Collection<?> names = type instanceof DataType.Fields record && fields.size() > 1
+                && record.convertible().size() < fields.size() ? record.convertible() : fields.keySet();
         Map<Object, Object> copy = null;
-        for (var each : fields.entrySet()) {
-            var name = (String) each.getKey();
-            DataType declared = type.field(name);
+        for (Object name : names) {
+            Object given = fields.get(name);
+            DataType declared = type.field((String) name);
             // Avro's JSON wraps the value of a union in an object that names its branch.
             boolean isBranch = format == SchemaType.AVRO && declared == DataType.Simple.ANY;
             Object fitted;
             try {
-                fitted = fitted(each.getValue(), isBranch ? type : declared, format);
+                fitted = fitted(given, isBranch ? type : declared, format);
             } catch (Refusal refusal) {
-                throw isBranch ? refusal : refusal.within(name);
+                throw isBranch ? refusal : refusal.within((String) name);
             }
-            if (fitted == each.getValue()) continue;
+            if (fitted == given) continue;
             if (copy == null) copy = new LinkedHashMap<>(fields);
             copy.put(name, fitted);
         }
