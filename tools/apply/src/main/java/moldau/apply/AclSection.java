@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -132,7 +131,7 @@ final class AclSection implements FileSection {
         Ownership owned = draft.owned;
         Set<String> principals = acls.keySet().stream().map(Acl::principal).collect(Collectors.toSet());
         Set<Acl.Pattern> resources = acls.keySet().stream().map(Acl::pattern).collect(Collectors.toSet());
-        List<Acl> unlisted = existing.stream().filter(each -> !acls.containsKey(each)).toList();
+        List<Acl> unlisted = existing.stream().filter(each -> !acls.containsKey(each)).sorted(ORDER).toList();
         for (Acl each : unlisted) {
             if (owned.isEverything() && !principals.contains(each.principal()) && !resources.contains(each.pattern())) {
                 draft.warn("pruning revokes ACLs of " + each.principal() + ", whom the file does not name; if the"
@@ -153,11 +152,11 @@ final class AclSection implements FileSection {
         return cluster.read(StateKind.ACLS).acls().stream()
                 .map(it -> new Acl((byte) it.resourceType(), it.resourceName(), (byte) it.patternType(),
                         it.principal(), it.host(), (byte) it.operation(), (byte) it.permission()))
-                .collect(Collectors.toCollection(() -> new TreeSet<>(ORDER)));
+                .collect(Collectors.toSet());
     }
 
     static Object export(TargetCluster cluster) {
-        Map<List<?>, List<Acl>> entries = read(cluster).stream().collect(Collectors.groupingBy(
+        Map<List<?>, List<Acl>> entries = read(cluster).stream().sorted(ORDER).collect(Collectors.groupingBy(
                 each -> List.of(each.principal(), each.pattern(), each.host(), each.permissionType()),
                 LinkedHashMap::new, Collectors.toList()));
         return entries.values().stream().map(AclSection::entry).toList();

@@ -4,29 +4,39 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.StreamDataWriter;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
-import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.FailsafeSchema;
+import org.snakeyaml.engine.v2.emitter.Emitter;
+import org.snakeyaml.engine.v2.events.DocumentEndEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
+import org.snakeyaml.engine.v2.events.ImplicitTuple;
+import org.snakeyaml.engine.v2.events.MappingEndEvent;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceEndEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
+import org.snakeyaml.engine.v2.events.StreamEndEvent;
+import org.snakeyaml.engine.v2.events.StreamStartEvent;
 
 /// Writes maps, lists, numbers, booleans and texts as YAML that means the same in YAML 1.1 and 1.2.
 final class YamlWriter {
     /// Every other text is quoted, so that no tool takes it for a number, a date or a boolean.
     private static final Pattern PLAIN =
             Pattern.compile("(?i)(?!(y|n|yes|no|on|off|true|false|null)$)[a-z][\\w.:@,*/-]*");
+    private static final ImplicitTuple WITHOUT_TAG = new ImplicitTuple(true, true);
 
     private static final class Text extends StringWriter implements StreamDataWriter {}
 
-    private YamlWriter() {}
+    /// The library gets events, because its tree of a large cluster would not fit into the heap.
+    private final Emitter emitter;
+
+    private YamlWriter(Emitter emitter) {
+        this.emitter = emitter;
+    }
 
     static String write(Map<String, ?> document) {
         String text = write(document, true);
@@ -36,22 +46,45 @@ final class YamlWriter {
 
     private static String write(Map<String, ?> document, boolean isUnicode) {
         var text = new Text();
-        new Dump(DumpSettings.builder().setSchema(new FailsafeSchema()).setSplitLines(false).setIndicatorIndent(2)
-                .setIndentWithIndicator(true).setMaxSimpleKeyLength(1_000).setUseUnicodeEncoding(isUnicode).build())
-                .dumpNode(node(document), text);
+        var emitter = new Emitter(DumpSettings.builder().setSplitLines(false).setIndicatorIndent(2)
+                .setIndentWithIndicator(true).setMaxSimpleKeyLength(1_000).setUseUnicodeEncoding(isUnicode).build(),
+                text);
+        emitter.emit(new StreamStartEvent());
+        emitter.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
+        new YamlWriter(emitter).value(document);
+        emitter.emit(new DocumentEndEvent(false));
+        emitter.emit(new StreamEndEvent());
         return text.toString();
     }
 
-    private static Node node(Object value) {
-        return switch (value) {
-            case Map<?, ?> map -> new MappingNode(Tag.MAP, map.entrySet().stream()
-                    .map(each -> new NodeTuple(node(each.getKey()), node(each.getValue()))).toList(), FlowStyle.BLOCK);
-            case List<?> list -> new SequenceNode(Tag.SEQ, list.stream().map(YamlWriter::node).toList(),
-                    list.stream().allMatch(String.class::isInstance) ? FlowStyle.FLOW : FlowStyle.BLOCK);
-            case String text -> new ScalarNode(Tag.STR, text, style(text));
-            case BigDecimal number -> new ScalarNode(Tag.STR, number.toPlainString(), ScalarStyle.PLAIN);
-            default -> new ScalarNode(Tag.STR, value.toString(), ScalarStyle.PLAIN);
-        };
+    private void value(Object value) {
+        switch (value) {
+            case Map<?, ?> map -> map(map);
+            case List<?> list -> list(list);
+            case String text -> scalar(text, style(text));
+            case BigDecimal number -> scalar(number.toPlainString(), ScalarStyle.PLAIN);
+            default -> scalar(value.toString(), ScalarStyle.PLAIN);
+        }
+    }
+
+    private void map(Map<?, ?> map) {
+        emitter.emit(new MappingStartEvent(Optional.empty(), Optional.empty(), true, FlowStyle.BLOCK));
+        map.forEach((key, value) -> {
+            value(key);
+            value(value);
+        });
+        emitter.emit(new MappingEndEvent());
+    }
+
+    private void list(List<?> list) {
+        FlowStyle style = list.stream().allMatch(String.class::isInstance) ? FlowStyle.FLOW : FlowStyle.BLOCK;
+        emitter.emit(new SequenceStartEvent(Optional.empty(), Optional.empty(), true, style));
+        list.forEach(this::value);
+        emitter.emit(new SequenceEndEvent());
+    }
+
+    private void scalar(String text, ScalarStyle style) {
+        emitter.emit(new ScalarEvent(Optional.empty(), Optional.empty(), WITHOUT_TAG, text, style));
     }
 
     private static ScalarStyle style(String text) {
