@@ -113,7 +113,7 @@ public final class Candidate {
         for (SubjectVersion each : newestFirst(withDeleted, this::hasSameContract)) {
             boolean mayBe = mayHaveReferencesInside()
                     || Set.copyOf(sent.references()).equals(Set.copyOf(each.definition().references()));
-            ParsedSchema stored = mayBe ? parsed(each) : null;
+            ParsedSchema stored = mayBe ? parseOrNull(each) : null;
             if (stored != null && asSent.isSpellingOf(stored)) return each;
         }
         return null;
@@ -150,12 +150,18 @@ public final class Candidate {
     }
 
     /// Returns null if a stored version cannot be parsed.
-    private ParsedSchema parsed(SubjectVersion version) {
+    private ParsedSchema parseOrNull(SubjectVersion version) {
         try {
-            return cache.parse(version.definition(), context, subjects::version);
+            return parse(version);
         } catch (RegistryError e) {
             return null;
         }
+    }
+
+    private ParsedSchema parse(SubjectVersion version) {
+        return version == subjects.latest(subject, false)
+                ? cache.parse(version.definition(), context, subjects::version)
+                : cache.parseInPassing(version, subjects::version);
     }
 
     /// Returns why this schema violates the subject's compatibility level, or an empty list if it is compatible.
@@ -228,7 +234,7 @@ public final class Candidate {
     private List<Conflict> newConflicts(SubjectVersion version, SubjectVersion latest, CompatibilityLevel level) {
         List<Conflict> found = conflicts(parsed(), version, level);
         if (version == latest || found.stream().noneMatch(Conflict::changesValues)) return found;
-        ParsedSchema ofLatest = latest.definition().type().equals(sent.type()) ? parsed(latest) : null;
+        ParsedSchema ofLatest = latest.definition().type().equals(sent.type()) ? parseOrNull(latest) : null;
         if (ofLatest == null) return found;
         Set<String> changed = conflicts(ofLatest, version, level).stream().filter(Conflict::changesValues)
                 .map(Conflict::changedField).collect(Collectors.toSet());
@@ -242,7 +248,7 @@ public final class Candidate {
         }
         ParsedSchema old;
         try {
-            old = cache.parse(version.definition(), context, subjects::version);
+            old = parse(version);
         } catch (RegistryError e) {
             return List.of(Conflict.unreadable(name + " cannot be compared: " + e.getMessage()));
         }

@@ -94,14 +94,20 @@ public final class SchemaCache {
     /// @throws RegistryError if the schema is invalid, or a reference is missing
     public ParsedSchema parse(SchemaDefinition definition, String context,
             BiFunction<String, Integer, SubjectVersion> versions) {
-        return parse(definition, texts(definition, context, versions));
+        return parse(definition, texts(definition, context, versions), true);
+    }
+
+    /// As [#parse], for one of many old versions, which is kept only if there is room. A long history would otherwise
+    /// push out all else at each check, and its schemas would live just long enough to fill the old generation.
+    ParsedSchema parseInPassing(SubjectVersion stored, BiFunction<String, Integer, SubjectVersion> versions) {
+        return parse(stored.definition(), texts(stored.definition(), stored.context(), versions), false);
     }
 
     /// As [#parse], for the schema of a request. A small one can refer to more text than the heap could hold parsed.
     ParsedSchema parseSent(SchemaDefinition definition, String context,
             BiFunction<String, Integer, SubjectVersion> versions) {
         Texts texts = texts(definition, context, versions);
-        if (texts.size() <= InputLimit.SCHEMA.max()) return parse(definition, texts);
+        if (texts.size() <= InputLimit.SCHEMA.max()) return parse(definition, texts, true);
         throw new RegistryError(RegistryError.TOO_LARGE, InputLimit.SCHEMA.refusal("the schema with its references"));
     }
 
@@ -111,11 +117,10 @@ public final class SchemaCache {
             BiFunction<String, Integer, SubjectVersion> versions) {
         Texts texts = texts(stored.definition(), stored.context(), versions);
         Map<SubjectVersion, Fingerprint> known = normalize ? normalFingerprints : fingerprints;
-        if (known.get(stored) instanceof Fingerprint it && it.sourceHash == texts.hashCode()
-                && it.identityHash != identity.hashCode()) {
-            return false;
-        }
-        String own = parse(stored.definition(), texts).identity(normalize);
+        Fingerprint earlier = known.get(stored);
+        boolean isKnown = earlier != null && earlier.sourceHash == texts.hashCode();
+        if (isKnown && earlier.identityHash != identity.hashCode()) return false;
+        String own = parse(stored.definition(), texts, isKnown).identity(normalize);
         known.put(stored, new Fingerprint(texts.hashCode(), own.hashCode()));
         return own.equals(identity);
     }
@@ -127,7 +132,8 @@ public final class SchemaCache {
         return new Texts(definition.type(), definition.text(), references);
     }
 
-    private ParsedSchema parse(SchemaDefinition definition, Texts texts) {
+    /// @param displaces whether other schemas leave the cache for this one
+    private ParsedSchema parse(SchemaDefinition definition, Texts texts, boolean displaces) {
         synchronized (kept) {
             ParsedSchema known = kept.get(texts);
             if (known != null) return known;
@@ -138,15 +144,16 @@ public final class SchemaCache {
         }
         parsing.acquireUninterruptibly();
         try {
-            return parseAndKeep(definition, texts);
+            // A schema that is larger than the whole cache needs the memory of the others.
+            return parseAndKeep(definition, texts, displaces || texts.parsedBytes() > keptBytesMax);
         } finally {
             parsing.release();
         }
     }
 
-    private ParsedSchema parseAndKeep(SchemaDefinition definition, Texts texts) {
+    private ParsedSchema parseAndKeep(SchemaDefinition definition, Texts texts, boolean displaces) {
         synchronized (kept) {
-            makeRoom(texts.parsedBytes());
+            if (displaces) makeRoom(texts.parsedBytes());
         }
         if (!memory.add(texts.parsedBytes())) {
             throw new RegistryError(RegistryError.STORE_FAILED, "the node has no memory for the schema; try again");
@@ -155,8 +162,8 @@ public final class SchemaCache {
         try {
             ParsedSchema parsed = SchemaType.named(definition.type()).parse(definition.text(), texts.references);
             synchronized (kept) {
-                makeRoom(texts.parsedBytes());
-                isKept = kept.put(texts, parsed) == null;
+                if (displaces) makeRoom(texts.parsedBytes());
+                isKept = hasRoom(texts.parsedBytes()) && kept.put(texts, parsed) == null;
                 if (isKept) keptBytes += texts.parsedBytes();
             }
             return parsed;
@@ -167,8 +174,12 @@ public final class SchemaCache {
         }
     }
 
+    private boolean hasRoom(long bytes) {
+        return kept.isEmpty() || keptBytes + bytes <= keptBytesMax && kept.size() < SCHEMAS_MAX;
+    }
+
     private void makeRoom(long bytes) {
-        while (!kept.isEmpty() && (keptBytes + bytes > keptBytesMax || kept.size() >= SCHEMAS_MAX)) {
+        while (!hasRoom(bytes)) {
             long freed = kept.pollFirstEntry().getKey().parsedBytes();
             keptBytes -= freed;
             memory.remove(freed);

@@ -15,6 +15,7 @@ import moldau.records.json.JsonFields;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaDefinition;
 import moldau.records.subject.SubjectNames;
+import moldau.records.subject.SubjectVersion;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.Subjects;
 import org.junit.jupiter.api.Test;
@@ -141,9 +142,9 @@ class CandidateTest {
                 .register(Candidate.NEXT, Candidate.NEXT));
     }
 
-    /// Keeps a single schema, and counts how many are parsed.
+    /// Has room for about twenty small schemas, and counts how many are parsed.
     private static SchemaCache counting(AtomicInteger parses) {
-        return new SchemaCache(1, Long.MAX_VALUE, new SchemaCache.Memory() {
+        return new SchemaCache(10_000, Long.MAX_VALUE, new SchemaCache.Memory() {
             @Override
             public boolean add(long bytes) {
                 return parses.incrementAndGet() > 0;
@@ -171,6 +172,20 @@ class CandidateTest {
 
         assertEquals(1, new Candidate(subjects, cache, "a", documented(1), false).existing(false).version());
         assertTrue(parses.get() <= 3, parses + " schemas were parsed");
+    }
+
+    @Test
+    void aTransitiveCheckOfALongHistoryLeavesOtherSchemasInTheCache() {
+        var parses = new AtomicInteger();
+        SchemaCache cache = counting(parses);
+        Subjects subjects = configured(Subjects.NONE, "compatibility", "FULL_TRANSITIVE").with(IntStream.range(1, 300)
+                .mapToObj(i -> SchemaRecord.of(new SubjectVersion("a", i, i, documented(i), false))).toList());
+        cache.parse(documented(0), SubjectNames.USUAL_CONTEXT, subjects::version);
+
+        assertEquals(List.of(), new Candidate(subjects, cache, "a", documented(300), false).conflicts());
+        cache.parse(documented(0), SubjectNames.USUAL_CONTEXT, subjects::version);
+
+        assertEquals(301, parses.get());
     }
 
     @Test
