@@ -46,6 +46,7 @@ final class CompactedKeys {
         /// By their fingerprints.
         private final Map<Long, Key> keys = new HashMap<>();
         private Map<TopicPartition, Long> ends;
+        private boolean wasEmpty;
         /// The offsets that have no record any more, as compaction leaves them.
         private long gaps;
         private boolean isClosed;
@@ -55,6 +56,7 @@ final class CompactedKeys {
     private final Replay.Readers readers;
     private final ReplayTargets topics;
     private final String source;
+    private final DeadLetterSigns signs;
     private final LongConsumer memory;
     private final Map<String, Target> targets = new HashMap<>();
     private boolean isRead;
@@ -65,6 +67,7 @@ final class CompactedKeys {
         this.readers = readers;
         this.topics = topics;
         this.source = source;
+        this.signs = new DeadLetterSigns(source);
         this.memory = memory;
     }
 
@@ -78,7 +81,7 @@ final class CompactedKeys {
         if (record.content().key() == null || topics.compaction(name) == Compaction.OFF) return null;
         Target target = targets.computeIfAbsent(name, this::begin);
         // A plain copy into a new topic keeps its order, and may have too many keys to remember.
-        if (record.letter() == null && target.ends.values().stream().allMatch(end -> end == 0)) return null;
+        if (record.letter() == null && target.wasEmpty) return null;
         Key key = key(record, name);
         if (!isRead) {
             if (key == null) memory.accept(KEY_HEAP_BYTES);
@@ -112,7 +115,7 @@ final class CompactedKeys {
             return mayBeDeleted ? Remark.UNCOMPARED : null;
         }
         // An unknown library may have written its dead letter long after the record, and so after a newer value.
-        if (version.timeMs < 0 || record.letter() == null && record.seemsDeadLetter()) {
+        if (version.timeMs < 0 || record.letter() == null && signs.areOn(record.stored())) {
             return last.value == Fingerprint.of(record.content().value()) ? null : Remark.UNCOMPARED;
         }
         if (version.timeMs > last.version.timeMs) return null;
@@ -147,6 +150,7 @@ final class CompactedKeys {
     private Target begin(String name) {
         var target = new Target();
         target.ends = admin.offsets().at(admin.topics().partitions(name), AdminOffsets.LATEST);
+        target.wasEmpty = target.ends.values().stream().allMatch(end -> end == 0);
         return target;
     }
 

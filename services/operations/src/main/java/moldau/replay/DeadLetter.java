@@ -25,7 +25,8 @@ public record DeadLetter(TopicPartition origin, long offset, long timestampMs, S
     ///
     /// @return null if these are not the headers of a dead letter
     public static DeadLetter of(List<Header> headers) {
-        for (Header header : headers.reversed()) {
+        for (int i = headers.size() - 1; i >= 0; i--) {
+            Header header = headers.get(i);
             for (String prefix : PREFIXES) if (header.key().startsWith(prefix)) return of(headers, prefix);
             if (SpringHeaders.namesTopic(header)) return SpringHeaders.read(headers, header.key());
         }

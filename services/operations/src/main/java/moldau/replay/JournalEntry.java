@@ -2,9 +2,7 @@ package moldau.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -12,7 +10,7 @@ import moldau.base.Digits;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 
-/// One batch of a replay in the [ReplayJournal]. It is stored as lines of text:
+/// A batch of a replay, or a part of one, in the [ReplayJournal]. It is stored as lines of text:
 ///
 /// ```text
 ///   records jobs 0 40 25     25 records from offset 40 of the replayed topic's partition 0 go to jobs
@@ -20,13 +18,14 @@ import moldau.client.TopicPartition;
 /// ```
 ///
 /// @param ends empty once the records are known to be written
-record JournalEntry(List<RecordSet.Member> records, Map<TopicPartition, Long> ends) {
+record JournalEntry(RecordRuns records, Map<TopicPartition, Long> ends) {
+    /// No release reads a larger entry.
     static final int RECORDS_MAX = 1_000;
 
     private static final Pattern END = Pattern.compile("end \\S+ \\d{1,9} " + Digits.LONG);
     private static final Pattern RECORDS = Pattern.compile("records \\S+ \\d{1,9} " + Digits.LONG + " \\d{1,4}");
 
-    static JournalEntry sent(List<RecordSet.Member> records) {
+    static JournalEntry sent(RecordRuns records) {
         return new JournalEntry(records, Map.of());
     }
 
@@ -36,33 +35,28 @@ record JournalEntry(List<RecordSet.Member> records, Map<TopicPartition, Long> en
     }
 
     byte[] toBytes() {
+        assert records.count() <= RECORDS_MAX : records.count();
         var lines = new StringJoiner("\n");
-        for (int at = 0; at < records.size(); ) {
-            RecordSet.Member first = records.get(at);
-            int count = 1;
-            while (at + count < records.size() && records.get(at + count).equals(after(first, count))) count++;
-            lines.add("records " + first.target() + " " + first.partition() + " " + first.offset() + " " + count);
-            at += count;
+        for (RecordRuns.Run each : records.runs()) {
+            RecordSet.Member first = each.first();
+            lines.add("records " + first.target() + " " + first.partition() + " " + first.offset()
+                    + " " + each.count());
         }
         ends.forEach((each, end) -> lines.add("end " + each.topic() + " " + each.partition() + " " + end));
         return lines.toString().getBytes(UTF_8);
     }
 
-    private static RecordSet.Member after(RecordSet.Member first, int distance) {
-        return new RecordSet.Member(first.target(), first.partition(), first.offset() + distance);
-    }
-
     static JournalEntry of(Received stored) {
-        var records = new ArrayList<RecordSet.Member>();
+        var records = new RecordRuns();
         var ends = new HashMap<TopicPartition, Long>();
         String text = stored.value() == null ? "" : new String(stored.value(), UTF_8);
         for (String line : text.lines().toList()) {
             String[] words = line.split(" ");
             if (END.matcher(line).matches()) {
                 ends.put(new TopicPartition(words[1], Integer.parseInt(words[2])), Long.parseLong(words[3]));
-            } else if (RECORDS.matcher(line).matches() && records.size() < RECORDS_MAX) {
+            } else if (RECORDS.matcher(line).matches() && records.count() < RECORDS_MAX) {
                 var first = new RecordSet.Member(words[1], Integer.parseInt(words[2]), Long.parseLong(words[3]));
-                for (int i = 0; i < Integer.parseInt(words[4]); i++) records.add(after(first, i));
+                records.add(first, Integer.parseInt(words[4]));
             } else {
                 throw new ReplayFailure("Offset " + stored.offset() + " of " + stored.topic()
                         + " is not a valid journal entry, so it is unknown what was sent before.");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -25,7 +26,9 @@ import moldau.wire.message.MetadataResponse;
 public final class Replay {
     /// The producer must keep the order, and must give a record up before its claim in the journal expires.
     public static final Map<String, String> PRODUCER_SETTINGS = Map.of("acks", "all", "enable.idempotence", "true",
-            "max.block.ms", "10000", "delivery.timeout.ms", "10000", "request.timeout.ms", "9000", "linger.ms", "1");
+            "max.block.ms", "10000", "delivery.timeout.ms", "10000", "request.timeout.ms", "9000", "linger.ms", "25");
+    /// The heap that the first batch may take, and any batch over a slow link.
+    public static final int BATCH_BYTES = 1 << 20;
 
     private static final int GROUPS_NAMED_MAX = 10;
 
@@ -52,7 +55,7 @@ public final class Replay {
         this.memory = memory;
         if (request.topic().equals(request.journal())) throw new ReplayFailure("The journal cannot be replayed.");
         if (request.target() != null) existing(request.target());
-        memory.accept(OriginalRecords.CACHE_BYTES + ReplaySender.BATCH_BYTES);
+        memory.accept(OriginalRecords.CACHE_BYTES + BATCH_BYTES);
         routing = new ReplayRouting(admin, request, readers, memory);
         journal = new ReplayJournal(admin, readers.lookups, request.journal(), existing(request.topic()), memory);
     }
@@ -82,15 +85,21 @@ public final class Replay {
         }
         ReplayTally tally = selection.tally;
         notes.addAll(tally.sentences(Kind.NOTE));
-        if (!selection.counts.isEmpty()) notes.addAll(effects());
-        plan = new ReplayPlan(before, selection.counts, selection.samples, tally.count(ReplayTally.Remark.SENT_BEFORE),
-                notes, selection.counts.isEmpty() ? List.of() : warnings(), tally.sentences(Kind.PROBLEM));
+        SortedMap<TopicPartition, Long> counts = selection.counts();
+        if (!counts.isEmpty()) notes.addAll(effects());
+        plan = new ReplayPlan(before, counts, selection.samples, tally.count(ReplayTally.Remark.SENT_BEFORE),
+                notes, counts.isEmpty() ? List.of() : warnings(), tally.sentences(Kind.PROBLEM));
         return plan;
     }
 
     /// Returns the `compression.type` with which the planned records fit into their topics.
     public String compression() {
         return selection.compression.name().toLowerCase(Locale.ROOT);
+    }
+
+    /// Returns the size of the largest batch that all topics of the planned records take.
+    public int targetBytesMax() {
+        return targets().stream().mapToInt(routing.topics::batchBytesMax).min().orElse(0);
     }
 
     private Map<TopicPartition, Long> ends(List<String> notes) {
@@ -115,7 +124,7 @@ public final class Replay {
     }
 
     private List<String> targets() {
-        return selection.counts.keySet().stream().map(TopicPartition::topic).distinct().toList();
+        return selection.counts().keySet().stream().map(TopicPartition::topic).distinct().toList();
     }
 
     private List<String> warnings() {
@@ -155,18 +164,17 @@ public final class Replay {
     /// Sends what [#plan] has chosen. After a failure, another replay sends the rest.
     ///
     /// @param producer has the timeouts and guarantees of [#PRODUCER_SETTINGS]
+    /// @param batchBytesMax how much heap the records may take that are sent at once. The replay has charged only
+    ///     [#BATCH_BYTES] to its memory.
     /// @param isStopped ends the replay early
     /// @return sentences about planned records that were not sent
-    public List<String> send(Producer producer, BooleanSupplier isStopped) {
-        sender = new ReplaySender(admin, producer, journal);
+    public List<String> send(Producer producer, int batchBytesMax, BooleanSupplier isStopped) {
+        sender = new ReplaySender(admin, producer, journal, batchBytesMax);
         journal.storeFindings(producer);
         journal.dateLoss(producer);
         if (plan.count() > 0) journal.createIfMissing();
         routing.compacted.readNew();
-        var ranges = new ArrayList<RangeReader.Range>();
-        selection.firsts.forEach((index, first) -> ranges.add(new RangeReader.Range(
-                new TopicPartition(request.topic(), index), first, selection.lasts.get(index) + 1)));
-        source.read(ranges, isStopped, this::sendIfChosen);
+        source.read(selection.ranges(), isStopped, this::sendIfChosen);
         sender.flush();
         var problems = new ArrayList<>(sender.tally.sentences(Kind.PROBLEM));
         long missed = plan.count() - sent() - sender.tally.count(ReplayTally.Remark.TOO_LARGE);

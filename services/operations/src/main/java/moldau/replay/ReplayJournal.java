@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Refused;
+import moldau.client.Sent;
 import moldau.client.TopicPartition;
 import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
@@ -108,9 +110,9 @@ final class ReplayJournal {
 
     /// A claim stays open while its target cannot show what became of a record, so that later replays doubt it too.
     private void settle(String key, JournalEntry claim) {
-        List<RecordSet.Member> arrived = arrived(claim);
-        arrived.forEach(sent::add);
-        if (arrived.size() < claim.records().size() && hasLostRecords(claim)) claim.records().forEach(unsettled::add);
+        RecordRuns arrived = arrived(claim);
+        sent.addAll(arrived);
+        if (arrived.count() < claim.records().count() && hasLostRecords(claim)) unsettled.addAll(claim.records());
         else settled.put(key, JournalEntry.sent(arrived));
     }
 
@@ -190,19 +192,20 @@ final class ReplayJournal {
             claims.put(key, new Claim(entry, claimedMs + CLAIM_LIFE.toMillis()));
         } else {
             claims.remove(key);
-            entry.records().forEach(into::add);
+            into.addAll(entry.records());
         }
     }
 
-    private List<RecordSet.Member> arrived(JournalEntry claim) {
+    private RecordRuns arrived(JournalEntry claim) {
+        List<RecordSet.Member> claimed = claim.records().members();
         var missing = new HashSet<String>();
-        for (RecordSet.Member each : claim.records()) missing.add(mark(each));
+        for (RecordSet.Member each : claimed) missing.add(mark(each));
         claim.ends().forEach((target, from) -> {
             if (!exists(target)) return;
             long end = admin.offsets().at(List.of(target), AdminOffsets.LATEST).get(target);
             reader.read(target, from, end, missing::isEmpty, record -> missing.remove(ReplayMark.of(record)));
         });
-        return claim.records().stream().filter(each -> !missing.contains(mark(each))).toList();
+        return RecordRuns.of(claimed.stream().filter(each -> !missing.contains(mark(each))).toList());
     }
 
     private String mark(RecordSet.Member record) {
@@ -215,7 +218,7 @@ final class ReplayJournal {
         learned.stream().gather(Gatherers.windowFixed(JournalEntry.RECORDS_MAX))
                 .forEach(each -> confirm(producer, newKey(), each));
         learned.clear();
-        settled.forEach((key, entry) -> write(producer, key, entry));
+        settled.forEach((key, entry) -> write(producer, List.of(key), List.of(entry)));
         settled.clear();
     }
 
@@ -232,30 +235,48 @@ final class ReplayJournal {
         explained(topic::createIfMissing);
     }
 
-    /// @return the key for [#confirm]
+    /// Claims the records of a batch. If the entries of two replays are interleaved, both may give up.
+    ///
+    /// @return the key of each entry, under which [#write] confirms it
     /// @throws ReplayFailure if another replay has claimed or sent one of the records since [#load]
-    String claim(Producer producer, JournalEntry claim) {
-        assert claim.isClaim() && claim.records().size() <= JournalEntry.RECORDS_MAX : claim.records().size();
-        String key = newKey();
-        long offset = write(producer, key, claim);
+    List<String> claim(Producer producer, List<JournalEntry> wanted) {
+        assert wanted.stream().allMatch(JournalEntry::isClaim) : "an entry without ends";
+        List<String> keys = wanted.stream().map(_ -> newKey()).toList();
+        long offset = write(producer, keys, wanted);
         if (offset >= 0) explained(() -> position = read(offset, sentMeanwhile));
-        var wanted = new HashSet<>(claim.records());
-        boolean isFirst = offset >= 0 && wanted.stream().noneMatch(sentMeanwhile::contains)
-                && claims.values().stream().allMatch(each -> Collections.disjoint(wanted, each.entry.records()));
-        if (isFirst) return key;
-        confirm(producer, key, List.of());
+        if (offset >= 0 && areFree(wanted, keys)) return keys;
+        write(producer, keys, Collections.nCopies(keys.size(), JournalEntry.sent(new RecordRuns())));
         throw new ReplayFailure("Another replay of " + source + " has taken some of these records.");
     }
 
-    void confirm(Producer producer, String key, List<RecordSet.Member> written) {
-        write(producer, key, JournalEntry.sent(written));
+    private boolean areFree(List<JournalEntry> wanted, List<String> ownKeys) {
+        var claimed = new RecordSet(_ -> {});
+        claims.forEach((key, claim) -> {
+            if (!ownKeys.contains(key)) claimed.addAll(claim.entry.records());
+        });
+        return wanted.stream().map(JournalEntry::records)
+                .noneMatch(each -> sentMeanwhile.containsAny(each) || claimed.containsAny(each));
     }
 
-    private long write(Producer producer, String key, JournalEntry entry) {
-        var event = new Event(journal.topic(), 0, Event.NOW, key.getBytes(UTF_8), entry.toBytes(), List.of());
+    private void confirm(Producer producer, String key, List<RecordSet.Member> written) {
+        write(producer, List.of(key), List.of(JournalEntry.sent(RecordRuns.of(written))));
+    }
+
+    /// Writes each entry under the key at its index, and waits for all.
+    ///
+    /// @return the offset of the last, or -1 if the broker has not said it
+    long write(Producer producer, List<String> keys, List<JournalEntry> entries) {
+        var results = new ArrayList<CompletableFuture<Sent>>();
+        for (int i = 0; i < keys.size(); i++) {
+            byte[] key = keys.get(i).getBytes(UTF_8);
+            byte[] value = entries.get(i).toBytes();
+            results.add(producer.send(new Event(journal.topic(), 0, Event.NOW, key, value, List.of())));
+        }
+        producer.sendNow();
         return explained(() -> {
             try {
-                return producer.send(event).join().offset();
+                results.forEach(CompletableFuture::join);
+                return results.getLast().join().offset();
             } catch (CompletionException e) {
                 throw e.getCause() instanceof RuntimeException cause ? cause : e;
             }

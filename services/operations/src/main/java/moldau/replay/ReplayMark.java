@@ -21,8 +21,8 @@ final class ReplayMark {
 
     /// Returns the headers with the mark of `source`, which replaces that of an earlier replay.
     static List<Header> added(List<Header> headers, Received source) {
-        var all = new ArrayList<>(headers);
-        all.removeIf(each -> each.key().equals(NAME));
+        var all = new ArrayList<Header>(headers.size() + 1);
+        for (Header each : headers) if (!each.key().equals(NAME)) all.add(each);
         all.add(Header.of(NAME, text(source.topic(), source.partition(), source.offset())));
         return all;
     }

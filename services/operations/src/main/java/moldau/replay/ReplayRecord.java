@@ -1,7 +1,6 @@
 package moldau.replay;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
@@ -13,22 +12,9 @@ import moldau.wire.batch.Header;
 /// @param original the record that the letter names; null unless that was looked up and found
 record ReplayRecord(Received stored, DeadLetter letter, Received original) {
     private static final int OBJECT_BYTES = 128;
-    /// Spring puts `DLT` at the end of a name. Elsewhere in one, those letters have other meanings.
-    private static final Pattern DEAD_LETTER_TOPIC =
-            Pattern.compile("(?i)(?<![a-z])(dlq(?![a-z])|dlt$)|dead.?letter");
-    /// A header that says where or why a record has failed. A counter such as `dlq-attempts` is also on records that
-    /// have not.
-    private static final Pattern DEAD_LETTER_HEADER = Pattern.compile("(?i)original.?topic"
-            + "|((?<![a-z])dl[qt](?![a-z])|dead.?letter).*(topic|source|origin|reason|cause|error|exception)");
 
     static ReplayRecord of(Received stored) {
         return new ReplayRecord(stored, DeadLetter.of(stored.headers()), null);
-    }
-
-    /// Whether this seems to be a dead letter of a library whose headers are unknown.
-    boolean seemsDeadLetter() {
-        return DEAD_LETTER_TOPIC.matcher(stored.topic()).find()
-                || stored.headers().stream().anyMatch(each -> DEAD_LETTER_HEADER.matcher(each.key()).find());
     }
 
     /// Returns where the record was first written, or null if its dead letter does not say.

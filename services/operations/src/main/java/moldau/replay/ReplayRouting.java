@@ -97,7 +97,7 @@ final class ReplayRouting {
         int count = topics.partitions(target);
         TopicPartition origin = record.origin();
         byte[] key = record.content().key();
-        boolean fits = topics.exists(origin) && topics.partitions(origin.topic()) == count;
+        boolean fits = origin != null && origin.partition() < count && topics.partitions(origin.topic()) == count;
         if (key == null || count == 1) return fits ? origin.partition() : (int) (record.stored().offset() % count);
         if (request.partitioner() != null) return request.partitioner().partition(key, count);
         boolean mayStay = fits && !request.has(Option.BY_KEY);

@@ -31,13 +31,24 @@ final class ReplaySelection {
     /// was recreated.
     private record Failed(TopicPartition origin, long offset, int keyHash, int valueHash) {}
 
+    private static final class Count {
+        private long records;
+    }
+
+    private static final class Span {
+        private final int partition;
+        private final long first;
+        private long last;
+
+        Span(Received record) {
+            this.partition = record.partition();
+            this.first = record.offset();
+        }
+    }
+
     final RecordSet chosen;
     final ReplayTally tally = new ReplayTally();
-    final SortedMap<TopicPartition, Long> counts = new TreeMap<>();
     final List<ReplayPlan.Sample> samples = new ArrayList<>();
-    /// The first and the last chosen offset of each partition.
-    final Map<Integer, Long> firsts = new TreeMap<>();
-    final Map<Integer, Long> lasts = new HashMap<>();
     ReplayCompression compression = ReplayCompression.NONE;
 
     private final ReplayRequest request;
@@ -45,6 +56,11 @@ final class ReplaySelection {
     private final ReplayJournal journal;
     private final LongConsumer memory;
     private final boolean takesPlainRecords;
+    private final DeadLetterSigns signs;
+    /// How many records are chosen for each partition of a target.
+    private final Map<TopicPartition, Count> counts = new HashMap<>();
+    /// The chosen offsets of each partition of the replayed topic. One partition is read after the other.
+    private final List<Span> spans = new ArrayList<>();
     private final SequencedSet<Failed> recent = new LinkedHashSet<>();
     private boolean hasSeenRecord;
     private boolean hasSeenLetter;
@@ -59,6 +75,20 @@ final class ReplaySelection {
         this.memory = memory;
         this.takesPlainRecords = takesPlainRecords;
         this.chosen = new RecordSet(memory);
+        this.signs = new DeadLetterSigns(request.topic());
+    }
+
+    /// Returns how many records are chosen for each partition of a target.
+    SortedMap<TopicPartition, Long> counts() {
+        var sorted = new TreeMap<TopicPartition, Long>();
+        counts.forEach((partition, count) -> sorted.put(partition, count.records));
+        return sorted;
+    }
+
+    /// Returns the ranges of the replayed topic that have the chosen records.
+    List<RangeReader.Range> ranges() {
+        return spans.stream().map(each -> new RangeReader.Range(
+                new TopicPartition(request.topic(), each.partition), each.first, each.last + 1)).toList();
     }
 
     /// Whether a record would be appended to the dead-letter topic that it is in, where nobody would process it.
@@ -75,7 +105,7 @@ final class ReplaySelection {
         hasSeenRecord = true;
         ReplayRecord record = ReplayRecord.of(stored);
         hasSeenLetter = hasSeenLetter || record.letter() != null
-                || !request.isOfOneRecord() && record.seemsDeadLetter();
+                || !request.isOfOneRecord() && signs.areOn(stored);
         String target = record.letter() != null || takesPlainRecords ? routing.target(record) : null;
         boolean wasSent = target != null && !request.has(Option.AGAIN) && journal.wasSent(record.sentTo(target));
         if (wasSent) noteSent(record, target);
@@ -105,7 +135,7 @@ final class ReplaySelection {
         // A copy in the same topic matches the same condition, so each run would send the last run's copies.
         boolean isCopy = target.equals(request.topic()) && ReplayMark.of(record.stored()).startsWith(target + "/");
         if (isCopy && !request.isOfOneRecord()) return Remark.COPY;
-        if (recent.contains(failed(record))) return Remark.DUPLICATE;
+        if (record.letter() != null && recent.contains(failed(record))) return Remark.DUPLICATE;
         if (routing.topics.partitions(target) == 0) return Remark.UNKNOWN_TARGET;
         if (record.isLost()) return Remark.LOST;
         if (record.content().key() == null && routing.topics.compaction(target) == Compaction.ON) return Remark.NO_KEY;
@@ -154,11 +184,11 @@ final class ReplaySelection {
         else remember(record);
         hasChosenPlainRecord |= record.letter() == null;
         chosen.add(record.sentTo(target));
-        counts.merge(partition, 1L, Long::sum);
-        firsts.putIfAbsent(stored.partition(), stored.offset());
-        lasts.put(stored.partition(), stored.offset());
+        counts.computeIfAbsent(partition, _ -> new Count()).records++;
+        if (spans.isEmpty() || spans.getLast().partition != stored.partition()) spans.add(new Span(stored));
+        spans.getLast().last = stored.offset();
         compression = compression.fitting(record.content(), routing.topics.batchBytesMax(target));
-        if (request.target() == null && record.letter() == null && record.seemsDeadLetter()) {
+        if (request.target() == null && record.letter() == null && signs.areOn(stored)) {
             remark(Remark.OWN_TOPIC, stored);
         }
         if (!routing.isWhereKeyHashes(record, partition)) remark(Remark.KEY_ELSEWHERE, stored);

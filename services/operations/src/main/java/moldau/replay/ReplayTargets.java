@@ -25,23 +25,38 @@ final class ReplayTargets {
 
     private final ClusterAdmin admin;
     private final String journal;
-    private final Map<String, Integer> partitionCounts = new HashMap<>();
-    private final Map<String, Map<String, String>> settings = new HashMap<>();
-    private final Map<String, Compaction> compactions = new HashMap<>();
+    private final Map<String, Known> topics = new HashMap<>();
     /// Null until it is needed.
     private Boolean mayHaveTransactions;
+
+    /// Each fact about a topic is looked up when it is first needed.
+    private static final class Known {
+        private int partitions = -1;
+        private int batchBytesMax = -1;
+        private Compaction compaction;
+        private Map<String, String> settings;
+    }
 
     ReplayTargets(ClusterAdmin admin, String journal) {
         this.admin = admin;
         this.journal = journal;
     }
 
-    /// Returns 0 for a topic that does not exist, is internal, or is hidden from the caller.
-    int partitions(String topic) {
-        if (partitionCounts.size() > TOPICS_MAX) {
+    private Known known(String topic) {
+        if (topics.get(topic) instanceof Known known) return known;
+        if (topics.size() >= TOPICS_MAX) {
             throw new ReplayFailure("The dead letters name more than " + TOPICS_MAX + " topics. Choose fewer offsets.");
         }
-        return partitionCounts.computeIfAbsent(topic, this::lookUpPartitions);
+        var known = new Known();
+        topics.put(topic, known);
+        return known;
+    }
+
+    /// Returns 0 for a topic that does not exist, is internal, or is hidden from the caller.
+    int partitions(String topic) {
+        Known known = known(topic);
+        if (known.partitions < 0) known.partitions = lookUpPartitions(topic);
+        return known.partitions;
     }
 
     private int lookUpPartitions(String name) {
@@ -70,7 +85,9 @@ final class ReplayTargets {
     }
 
     Compaction compaction(String topic) {
-        return compactions.computeIfAbsent(topic, _ -> Compaction.of(admin, topic));
+        Known known = known(topic);
+        if (known.compaction == null) known.compaction = Compaction.of(admin, topic);
+        return known.compaction;
     }
 
     /// Returns how long a topic keeps a tombstone at least, or Kafka's default if its settings are hidden.
@@ -80,12 +97,20 @@ final class ReplayTargets {
 
     /// Returns the size of the largest batch that a topic takes, or Kafka's default if its settings are hidden.
     int batchBytesMax(String topic) {
-        return Integer.parseInt(settings(topic).getOrDefault(BYTES_MAX, USUAL_BYTES_MAX).strip());
+        Known known = known(topic);
+        if (known.batchBytesMax < 0) {
+            known.batchBytesMax = Integer.parseInt(settings(topic).getOrDefault(BYTES_MAX, USUAL_BYTES_MAX).strip());
+        }
+        return known.batchBytesMax;
     }
 
     private Map<String, String> settings(String topic) {
-        return settings.computeIfAbsent(topic, _ -> CarriedSettings.values(admin
-                .configs().ofEach(AdminConfigs.TOPIC, List.of(topic), List.of(TOMBSTONE_MS, BYTES_MAX))
-                .getOrDefault(topic, List.of())));
+        Known known = known(topic);
+        if (known.settings == null) {
+            known.settings = CarriedSettings.values(admin.configs()
+                    .ofEach(AdminConfigs.TOPIC, List.of(topic), List.of(TOMBSTONE_MS, BYTES_MAX))
+                    .getOrDefault(topic, List.of()));
+        }
+        return known.settings;
     }
 }

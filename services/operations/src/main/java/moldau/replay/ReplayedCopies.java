@@ -66,7 +66,7 @@ final class ReplayedCopies {
         Search search = searches.computeIfAbsent(target, this::begin);
         // The search goes further back than this record needs, so that slightly older ones need no further lookup.
         if (timeMs - CLOCK_SKEW_MS < search.fromMs) extend(search, timeMs - 2 * CLOCK_SKEW_MS, check);
-        Long copiedMs = found.get(new Copy(record.sentTo(target), record.content()));
+        Long copiedMs = found.isEmpty() ? null : found.get(new Copy(record.sentTo(target), record.content()));
         // A copy from before the record is that of its twin in an earlier topic, unless a clock was wrong.
         if (copiedMs != null) return copiedMs >= timeMs ? Finding.COPIED : Finding.UNKNOWN;
         boolean mayBeGone = timeMs <= search.keptSinceMs || topics.compaction(target) == Compaction.ON;

@@ -73,7 +73,7 @@ final class ReplayApi {
             if (plan(replay).count() != previewed) {
                 throw new Refusal(409, "The records have changed since the preview, so nothing was sent.");
             }
-            List<String> problems = replay.send(cluster.producer(), isLate);
+            List<String> problems = replay.send(cluster.producer(), Replay.BATCH_BYTES, isLate);
             return Map.of("sent", replay.sent(), "problems", problems);
         });
     }

@@ -2,6 +2,7 @@ package moldau.cli.topic;
 
 import java.io.PrintStream;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,10 @@ import moldau.replay.ReplayRequest.Option;
 public final class ReplayCommand {
     /// A generous `max.request.size`, so that the target topic's own limit decides whether a record is too large.
     private static final String REQUEST_BYTES = Integer.toString(32 << 20);
+    /// A command has more heap for its records than a request to the console, and so needs fewer requests.
+    private static final int BATCH_BYTES = 8 << 20;
+    private static final Map<String, String> FETCH_SIZES =
+            Map.of("max.partition.fetch.bytes", Integer.toString(2 << 20), "max.poll.records", "5000");
     private static final Map<String, Option> OPTIONS = Map.of("--offset", Option.RANGE, "--again", Option.AGAIN,
             "--by-key", Option.BY_KEY, "--keep-partitions", Option.KEEP_PARTITIONS, "--keep-time", Option.KEEP_TIME,
             "--overwrite", Option.OVERWRITE, "--allow-unchecked", Option.UNCHECKED);
@@ -84,7 +89,9 @@ public final class ReplayCommand {
     private static int replay(Terminal terminal, Arguments given, ClusterClients cluster, String topic, Span span) {
         var decoding = new Decoding(terminal, given, cluster, Decoding.Use.SEARCH);
         ReplayRequest request = request(terminal, given, cluster.admin(), topic, span, decoding);
-        try (Consumer source = cluster.consumer(RangeReader.OF_SOURCE);
+        var ofSource = new HashMap<>(RangeReader.OF_SOURCE);
+        ofSource.putAll(FETCH_SIZES);
+        try (Consumer source = cluster.consumer(ofSource);
                 Consumer lookups = cluster.consumer(RangeReader.OF_LOOKUPS);
                 Consumer committed = cluster.consumer(RangeReader.OF_COMMITTED)) {
             var replay = new Replay(cluster.admin(), new Replay.Readers(
@@ -155,11 +162,12 @@ public final class ReplayCommand {
     }
 
     private static List<String> send(Terminal terminal, ClusterClients cluster, Replay replay) {
+        Batching.preferLarge(cluster, replay.targetBytesMax());
         cluster.prefer("max.request.size", REQUEST_BYTES);
         cluster.prefer("compression.type", replay.compression());
         try (Stopping stopping = Stopping.onSignal(); Producer producer = cluster.producer(Replay.PRODUCER_SETTINGS)) {
             try {
-                return replay.send(producer, stopping::isAsked);
+                return replay.send(producer, BATCH_BYTES, stopping::isAsked);
             } finally {
                 terminal.out().println("sent " + ReplayPlan.records(replay.sent()));
                 terminal.out().flush();
