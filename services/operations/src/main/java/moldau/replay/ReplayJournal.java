@@ -55,6 +55,7 @@ final class ReplayJournal {
     /// The prefix of this topic's journal keys. It includes the topic id, because a recreated topic reuses offsets for
     /// other records.
     private final String keyPrefix;
+    private final UUID replayId = UUID.randomUUID();
     private final RecordSet sent;
     /// What other replays have sent since this one was planned.
     private final RecordSet sentMeanwhile;
@@ -67,6 +68,7 @@ final class ReplayJournal {
     /// The records that no entry names, but whose copies were found in their targets.
     private final List<RecordSet.Member> learned = new ArrayList<>();
     private final Set<String> doubts = new LinkedHashSet<>();
+    private long keyCount;
     private long position;
     private boolean hasLostEntries;
     /// The timestamp of the oldest entry that is left, which is newer than all that are lost.
@@ -228,7 +230,7 @@ final class ReplayJournal {
     }
 
     private String newKey() {
-        return keyPrefix + UUID.randomUUID();
+        return keyPrefix + replayId + "-" + keyCount++;
     }
 
     void createIfMissing() {
@@ -273,7 +275,7 @@ final class ReplayJournal {
             results.add(producer.send(new Event(journal.topic(), 0, Event.NOW, key, value, List.of())));
         }
         producer.sendNow();
-        return explained(() -> {
+        long last = explained(() -> {
             try {
                 results.forEach(CompletableFuture::join);
                 return results.getLast().join().offset();
@@ -281,6 +283,9 @@ final class ReplayJournal {
                 throw e.getCause() instanceof RuntimeException cause ? cause : e;
             }
         });
+        // If nobody else has written since the last reading, there is nothing to learn from the next.
+        if (last == position + keys.size() - 1) position = last + 1;
+        return last;
     }
 
     /// Adds the journal topic's purpose to an authorization error, because the user has not named that topic.

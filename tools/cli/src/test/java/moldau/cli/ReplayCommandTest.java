@@ -2,6 +2,7 @@ package moldau.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -9,20 +10,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.base.failure.Exit;
+import moldau.cli.session.ClusterClients;
+import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.TopicPartition;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.client.engine.producer.Murmur2;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.records.key.KeyPartitioner;
+import moldau.replay.RangeReader;
+import moldau.replay.Replay;
+import moldau.replay.ReplayFailure;
 import moldau.replay.ReplayPlan;
+import moldau.replay.ReplayRequest;
 import moldau.wire.batch.Header;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -317,6 +326,45 @@ class ReplayCommandTest extends CommandsOnNode {
         assertEquals("a\nc\n", read("small"));
         ok("", "topic", "alter", "small", "-c", "max.message.bytes=10000");
         replay(1, "large", "--to", "small");
+    }
+
+    @Test
+    void batchesOfManyJournalEntriesSendEachRecordOnceAndInOrder() {
+        String all = IntStream.range(0, 9_000).mapToObj(i -> "{\"part\":" + i / 700 % 2 + ",\"n\":" + i + "}\n")
+                .collect(Collectors.joining());
+        fill("bulk", all);
+        ok("", "topic", "create", "bulk-copy", "-p", "1");
+
+        replay(4_200, "bulk", "--to", "bulk-copy", "--where", "part = 1");
+        replay(4_800, "bulk", "--to", "bulk-copy");
+        replay(0, "bulk", "--to", "bulk-copy");
+
+        List<String> expected = Stream.of("\"part\":1", "\"part\":0")
+                .flatMap(part -> all.lines().filter(each -> each.contains(part))).toList();
+        assertEquals(expected, read("bulk-copy").lines().toList());
+    }
+
+    @Test
+    void aReplayStopsAtTheRecordsThatAnotherHasSentSinceItsPreview() {
+        fill("contested", "x\n".repeat(5_000));
+        ok("", "topic", "create", "prize", "-p", "1");
+        var request = new ReplayRequest("contested", Map.of(new TopicPartition("contested", 0), 0L), Map.of(), null,
+                null, "prize", Set.of(), null, ReplayRequest.DEFAULT_JOURNAL);
+        try (var cluster = new ClusterClients(server.bootstrapServers(), Map.of());
+                Consumer source = cluster.consumer(RangeReader.OF_SOURCE);
+                Consumer lookups = cluster.consumer(RangeReader.OF_LOOKUPS);
+                Producer producer = cluster.producer(Replay.PRODUCER_SETTINGS)) {
+            var readers = new Replay.Readers(RangeReader.of(source), RangeReader.of(lookups), RangeReader.of(lookups));
+            var slower = new Replay(cluster.admin(), readers, request, _ -> {});
+            slower.plan(() -> {});
+            replay(1, "contested", "-o", "2500", "--to", "prize");
+
+            var stop = assertThrows(ReplayFailure.class, () -> slower.send(producer, Replay.BATCH_BYTES, () -> false));
+
+            assertTrue(stop.getMessage().contains("Another replay"), stop.getMessage());
+            replay(4_999 - (int) slower.sent(), "contested", "--to", "prize");
+        }
+        assertEquals(5_000, read("prize").lines().count());
     }
 
     @Test
