@@ -4,6 +4,7 @@ Between them, the test exports each table to NAME.csv and imports NAME-JUDGE.csv
 said in files that end in `.said`.
 """
 import collections
+import json
 import math
 import pathlib
 import re
@@ -17,14 +18,14 @@ from confluent_kafka.admin import AdminClient, NewTopic
 from confluent_kafka.schema_registry import SchemaRegistryClient
 from confluent_kafka.serialization import MessageField, SerializationContext
 
-from random_tables import Table
+from random_tables import TAME_TEXTS, Table
 
 JUDGES = ['pandas', 'polars']
 TIMES = ['instant', 'local', 'date']
 EARLIER_KEYS = [f'earlier-{n}' for n in range(30)]
 NOTICES = {'apostrophes': 'got an apostrophe', 'doubtful texts': 'guesses types may change',
            'integers with gaps': 'turns into floats', 'long numbers': 'rounds if it reads',
-           'mixed columns': 'has both texts'}
+           'lost quotes': 'has lost its quotes'}
 
 step, brokers, registry_url = sys.argv[1:4]
 directory, first_seed, count = pathlib.Path(sys.argv[4]), int(sys.argv[5]), int(sys.argv[6])
@@ -141,6 +142,14 @@ def is_named(table: Table, column: str, exported: str) -> bool:
     return any(f"'{column}'" in line for line in warnings)
 
 
+def is_guessed(table: Table, column: str, records: list[Message]) -> bool:
+    """Whether a column of texts has come back with numbers or booleans beside a text that no program changes."""
+    if table.format != 'json' or not any(each.name == column and each.kind == 'text' for each in table.columns):
+        return False
+    values = [json.loads(each.value()).get(column) for each in records if each.value()]
+    return any(each in TAME_TEXTS for each in values) and any(isinstance(each, (int, float)) for each in values)
+
+
 def compare() -> None:
     records, tally, faults = read_all(), collections.Counter(), []
     for table in tables:
@@ -159,9 +168,9 @@ def compare() -> None:
                 tally['changed' if found else 'equal'] += 1
             tally.update(f'notice: {name}' for name, words in NOTICES.items() if words in exported + imported)
             faults += [f'{topic} ({table.format}), {column}: {example}' for column, example in found.items()
-                       if not is_named(table, column, exported)]
+                       if not is_named(table, column, exported) or is_guessed(table, column, records[topic])]
     print(*(f'{name}: {number}' for name, number in sorted(tally.items())), sep='\n')
-    assert not faults, '\n'.join(['differences that no notice names:'] + faults)
+    assert not faults, '\n'.join(['differences that no notice excuses:'] + faults)
 
 
 {each.__name__: each for each in (write, save, compare)}[step]()

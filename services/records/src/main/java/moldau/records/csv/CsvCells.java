@@ -29,6 +29,7 @@ public final class CsvCells {
         private final boolean isField;
         /// Whether an import takes its cells for a field, the key or the value.
         private final boolean isData;
+        private final ScalarKinds kinds = new ScalarKinds();
         private long guarded;
         /// Texts that a program or the import may take for something else.
         private long doubtfulTexts;
@@ -57,6 +58,8 @@ public final class CsvCells {
     private boolean isForImport;
     private boolean hasNonfinite;
     private int valueIndex;
+    private boolean hasMixedColumn;
+    private boolean hasShownQuotes;
 
     /// @param isPlain whether no text gets an apostrophe
     public CsvCells(boolean isPlain) {
@@ -68,7 +71,9 @@ public final class CsvCells {
                 && MISSING.contains(text);
     }
 
+    /// Begins the file. The rows before were only counted.
     public String header(List<String> names) {
+        hasShownQuotes = false;
         return CsvLine.of(names, isPlain);
     }
 
@@ -85,7 +90,22 @@ public final class CsvCells {
             if (isForImport && column.isData) see(column, each, isDeclared);
             if (!keepsNaN && each instanceof Double number && number.isNaN()) column.unnamedNaNs++;
         }
+        if (hasMixedColumn && !hasShownQuotes) hasShownQuotes = quoteNeedlessly(written);
         return CsvLine.of(written, isPlain);
+    }
+
+    /// An import believes that a number among texts is a number only if the file shows that no program has dropped its
+    /// quotes. So a file with such a column has one text in quotes that needs none, which is usually a timestamp.
+    ///
+    /// @return false if the row has no text for that
+    private static boolean quoteNeedlessly(List<Object> cells) {
+        for (int i = 0; i < cells.size(); i++) {
+            if (cells.get(i) instanceof String text && ExportedCell.losesQuotes(text) && !CsvLine.isFormula(text)) {
+                cells.set(i, new CsvLine.Spelled('"' + text + '"'));
+                return true;
+            }
+        }
+        return false;
     }
 
     private void arrange(List<String> names) {
@@ -106,6 +126,8 @@ public final class CsvCells {
     }
 
     private void see(Column column, Object cell, Predicate<String> isDeclared) {
+        column.kinds.see(cell);
+        hasMixedColumn |= column.isField && column.kinds.areMixed();
         if (cell == null) column.hasGaps = true;
         else if (cell instanceof String text) seeText(column, text, isDeclared);
         else if (cell instanceof BigDecimal number) seeNumber(column, number, isDeclared);

@@ -87,6 +87,11 @@ final class CsvColumn {
         return declaredKind;
     }
 
+    /// Whether the field may be any text, as far as a schema says.
+    boolean takesTexts() {
+        return declared.type() == ValueType.Simple.UNKNOWN || declared.type().branches().contains(TEXT.type());
+    }
+
     void see(long line, CsvCell text) {
         if (declaredKind != Kind.ANY && declaredKind != Kind.NUMBER) return;
         // Further cells cannot change that such a column is text.

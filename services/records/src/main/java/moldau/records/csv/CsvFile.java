@@ -56,6 +56,8 @@ public final class CsvFile {
     private final boolean hasSchema;
     /// The columns that the user wants as text.
     private final BitSet texts = new BitSet();
+    /// The columns of an export in which the user wants each cell to keep its own type.
+    private final BitSet mixed = new BitSet();
     /// The columns that hold fields of the value, and no other part of a record.
     private final int[] fieldIndexes;
     private final int keyIndex;
@@ -70,6 +72,8 @@ public final class CsvFile {
     private final int nullsIndex;
     private final int nonfiniteIndex;
     private final int headersIndex;
+    /// Whether an export shows that it still has the quotes that it was written with.
+    private boolean hasOwnQuotes;
 
     private CsvFile(CsvText text, CsvLayout layout, CsvOptions options, Map<String, FieldType> schema)
             throws IOException {
@@ -96,6 +100,11 @@ public final class CsvFile {
         this.valueIndex = isExport || !hasFields ? names.indexOf(CsvColumns.VALUE) : -1;
         this.fieldIndexes = IntStream.range(0, names.size()).filter(i -> isField(names.get(i))).toArray();
         options.textColumns().forEach(each -> texts.set(index(each, null)));
+        options.mixedColumns().forEach(each -> mixed.set(index(each, null)));
+        if (!mixed.isEmpty() && (!isExport || layout.separator() != ',' || mixed.intersects(texts))) {
+            throw InputProblems.of("--mixed-columns is only for an export, which has commas and the column "
+                    + CsvColumns.OFFSET + ", and not for its --text-columns");
+        }
         var inSchema = new LooseNames(schema.keySet());
         var fields = new HashSet<String>();
         this.columns = new CsvColumn[names.size()];
@@ -154,9 +163,7 @@ public final class CsvFile {
             see(row);
         });
         if (hasIndex) notice.accept("the first column has no name, and is left out as the index of a data frame");
-        for (int i = 0; i < columns.length; i++) {
-            if (exported[i].notice(names.get(i)) instanceof String mixed) notice.accept(mixed);
-        }
+        if (!hasOwnQuotes) refuseMixedColumns();
         if (last != null && isLayoutGuessed) {
             refuseUnits(first.getFirst());
             refuseTotals(last);
@@ -172,7 +179,30 @@ public final class CsvFile {
     private void see(CsvRow row) {
         for (int i : fieldIndexes) {
             if (!showsItsType(row, i)) columns[i].see(row.line(), row.cell(i));
-            else if (columns[i].declaredKind() == Kind.ANY) exported[i].see(text(row, i), hasTextMark(row, i));
+            else if (columns[i].declaredKind() == Kind.ANY) seeExported(row, i);
+        }
+        if (isExport && !hasOwnQuotes) hasOwnQuotes = showsOwnQuotes(row);
+    }
+
+    private void seeExported(CsvRow row, int index) {
+        exported[index].see(row.line(), text(row, index), hasTextMark(row, index));
+    }
+
+    /// Whether the row has quotes that a program would have dropped. One that puts all texts in quotes does so in the
+    /// header too.
+    private boolean showsOwnQuotes(CsvRow row) {
+        if (layout.header().cell(offsetIndex).isQuoted()) return false;
+        for (int i = 0; i < columns.length; i++) {
+            if (isQuotedAsText(row, i) && ExportedCell.losesQuotes(row.text(i))) return true;
+        }
+        return false;
+    }
+
+    private void refuseMixedColumns() {
+        for (int i : fieldIndexes) {
+            if (exported[i].seemsMixed() && columns[i].takesTexts() && !mixed.get(i)) {
+                throw exported[i].doubt(names.get(i));
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import moldau.records.value.NumberText;
 public final class ExportedCell {
     /// Stands for bytes that are not UTF-8.
     private static final char REPLACEMENT = '\ufffd';
+    private static final String QUOTED_BY_OTHERS = "\",;|#\t\r\n";
 
     private ExportedCell() {}
 
@@ -77,6 +78,13 @@ public final class ExportedCell {
         if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) return Boolean.valueOf(cell);
         if (NumberText.finite(cell) instanceof BigDecimal number) return number;
         return cell.isEmpty() ? null : text(cell);
+    }
+
+    /// Whether a program that saves a file would drop the quotes around this text. Some keep them for more than CSV
+    /// demands: for other separators, the sign of comments, outer spaces, an empty text, and R's missing value.
+    static boolean losesQuotes(String text) {
+        for (int i = 0; i < text.length(); i++) if (QUOTED_BY_OTHERS.indexOf(text.charAt(i)) >= 0) return false;
+        return !text.isEmpty() && !text.equals("NA") && text.strip().length() == text.length();
     }
 
     static boolean holdsStructure(String text) {

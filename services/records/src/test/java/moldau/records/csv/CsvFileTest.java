@@ -20,6 +20,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import moldau.base.failure.Failure;
 import moldau.base.failure.InputLimit;
 import moldau.records.input.InputTimes;
@@ -64,7 +65,7 @@ class CsvFileTest {
                 words.contains("comma") ? ',' : (char) 0, Integer.parseInt(given.apply("--header-line", "0")),
                 names.apply("--columns"), given.apply("--key-column", null), given.apply("--time-column", null),
                 InputTimes.of(null, ZoneId.of(given.apply("--time-zone", "UTC")), null), names.apply("--text-columns"),
-                words.contains("--tombstone"), words.contains("--allow-missing"));
+                names.apply("--mixed-columns"), words.contains("--tombstone"), words.contains("--allow-missing"));
     }
 
     private List<String> read(byte[] bytes, String... options) throws IOException {
@@ -218,6 +219,59 @@ class CsvFileTest {
     @Test
     void digitsThatHaveLostTheirQuotesStayText() throws IOException {
         assertEquals(List.of("{\"zip\":\"10115\"}", "{\"zip\":\"01067\"}"), read("_offset,zip\n0,10115\n1,01067\n"));
+    }
+
+    /// The export of one field with these values.
+    private static String exported(Object... values) {
+        var writer = new CsvCells(false);
+        List<String> names = List.of("_timestamp", "_offset", "v");
+        // The console counts the cells in a first pass.
+        for (Object each : values) writer.row(names, List.of("2026-03-01T08:00:00Z", 0, each), _ -> false);
+        return writer.header(names) + IntStream.range(0, values.length)
+                .mapToObj(i -> "\n" + writer.row(names, List.of("2026-03-01T08:00:00Z", i, values[i]), _ -> false))
+                .collect(Collectors.joining());
+    }
+
+    private static List<String> records(Object... values) {
+        return Arrays.stream(values).map(each -> PlainJson.write(Map.of("v", each))).toList();
+    }
+
+    @Test
+    void anExportWithAMixedColumnComesBackWithoutOptions() throws IOException {
+        for (Object[] each : new Object[][] {{"Ann", 123}, {123, "a, b"}, {"Ann", true}, {1, false}, {"Ann", "123"}}) {
+            assertEquals(records(each), read(exported(each)));
+        }
+        assertEquals(List.of(), notices);
+        assertEquals(-1, exported("Ann", "Bob").indexOf('"'));
+    }
+
+    @Test
+    void aNumberAmongTextsIsRefusedOnceAProgramMayHaveDroppedItsQuotes() throws IOException {
+        String saved = exported("Ann", "123").replace("\"", "");
+
+        assertEquals(saved, exported("Ann", 123).replace("\"", ""));
+        assertRefused("line 3: '123' in column 'v' may be a text that has lost its quotes", saved);
+        assertRefused("--text-columns 'v'", saved.replace("Ann", "\"Ann, B.\""));
+        assertRefused("--mixed-columns 'v'", saved.replace("123", "True"));
+        assertRefused("'123' in column 'v'", "\"_offset\",\"v\"\n0,\"Ann\"\n1,123\n");
+        assertEquals(records("Ann", "123"), read(saved, "--text-columns", "v"));
+        assertEquals(records("Ann", 123), read(saved, "--mixed-columns", "v"));
+        assertRefused("--mixed-columns is only for an export", "v\nAnn\n123\n", "--mixed-columns", "v");
+    }
+
+    @Test
+    void aNumberIsSpelledTheSameInJsonAndForASerializer() throws IOException {
+        Path path = Files.writeString(directory.resolve("file.csv"), "n,t\n" + Stream.of("0", "-0", "-0.0", "-0.5",
+                ".5", "0.000001", "0.0000001", "1.50", "-12", "1.5e3", "1 200", "9".repeat(19), "1." + "0".repeat(30))
+                .map(each -> each + ",\"\u0001\\/\"\"~\u007fé😀\"\n").collect(Collectors.joining()));
+        CsvFile file = CsvFile.open(path, options(List.of()), Map.of(), notices::add);
+        var written = new ArrayList<String>();
+        var typed = new ArrayList<String>();
+
+        file.forEach(false, each -> written.add(new String(each.bytes(), UTF_8)));
+        file.forEach(true, each -> typed.add(PlainJson.writeRecord(each.value())));
+
+        assertEquals(typed, written);
     }
 
     @Test

@@ -18,7 +18,7 @@ import moldau.records.input.JsonOptions;
 /// The options with which `moldau produce` is told about CSV and JSON files, and about the times in its input.
 final class ImportArguments {
     private static final List<String> CSV_OPTIONS = List.of("--key-column", "--time-column", "--text-columns",
-            "--columns", "--header-line", "--separator", "--decimal");
+            "--mixed-columns", "--columns", "--header-line", "--separator", "--decimal");
     /// Each of these says that the input is JSON.
     private static final List<String> JSON_OPTIONS =
             List.of("--json-values", "--array-field", "--key-field", "--time-field");
@@ -37,6 +37,7 @@ final class ImportArguments {
                 .value("--time-zone", "zone",
                         "of the times that name none, in that column or field and in a schema's (default: UTC)")
                 .value("--text-columns", "a,b", "with --csv: columns that stay text, even if they hold numbers")
+                .value("--mixed-columns", "a,b", "with --csv: columns of an export whose cells each keep their type")
                 .value("--columns", "a,b", "with --csv: the column names of a file that has no header")
                 .value("--header-line", "number", "with --csv: the line with the column names (default: detected)")
                 .value("--separator", "character", "with --csv: such as ';' or '\\t' (default: detected)")
@@ -74,7 +75,8 @@ final class ImportArguments {
         return new CsvOptions(separator(given), charset(given), decimal.isEmpty() ? 0 : decimal.equals("comma") ? ','
                 : '.', given.has("--header-line") ? given.integer("--header-line", 1, 1) : 0,
                 names(given, "--columns"), given.get("--key-column", null), given.get("--time-column", null),
-                times(given), names(given, "--text-columns"), given.has("--tombstone"), given.has("--allow-missing"));
+                times(given), names(given, "--text-columns"), names(given, "--mixed-columns"),
+                given.has("--tombstone"), given.has("--allow-missing"));
     }
 
     /// The names that an option lists with commas between them.
