@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
 import moldau.cli.options.Arguments;
@@ -84,9 +85,12 @@ public final class Produce {
                 TopicRules known = rules.get();
                 var progress = new ImportProgress(terminal, cluster, topic, known, placing::mayBeCopy);
                 var all = new RecordImport(terminal, topic, known, progress);
-                for (String each : names) inputs.open(each).ifPresent(all::check);
-                lines.carried().finish();
-                return all.send(placing);
+                try (var encoded = new EncodedRows()) {
+                    UnaryOperator<RecordImport.Input> kept = encodings.value() == null ? it -> it : encoded::keeping;
+                    for (String each : names) inputs.open(each).map(kept).ifPresent(all::check);
+                    lines.carried().finish();
+                    return all.send(placing);
+                }
             }
             var pump = new Pump(placing, lines, rules);
             if (files.isEmpty()) {
