@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The reference pages of settings, commands, error codes and stability are what the code says today. With
+/// The reference pages of settings, commands, error codes, limits and stability are what the code says today. With
 /// `-Ddocs.write=true` the test writes them first. `MonitoringFilesTest` does the same for the metrics.
 @Tag("manual")
 class ReferencePagesTest {
@@ -28,6 +28,11 @@ class ReferencePagesTest {
     @Test
     void errorCodes() throws IOException {
         check("errors.md", ErrorsPage.text());
+    }
+
+    @Test
+    void inputLimits() throws IOException {
+        check("input-limits.md", InputLimitsPage.text());
     }
 
     @Test

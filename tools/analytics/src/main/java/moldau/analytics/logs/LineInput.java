@@ -6,16 +6,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
 import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
 
 /// Reads the lines of a log in bounded memory, and knows the byte offset of each.
 final class LineInput {
     /// Servers limit a request line and each header to about 8 KB. The rest of a longer line is dropped.
-    static final int LINE_BYTES_MAX = 64 << 10;
+    static final int LINE_BYTES_MAX = InputLimit.ACCESS_LOG_LINE.max();
 
     /// @param offset where the line starts
     /// @param number counted from 1
     /// @param isComplete whether a line break follows. Without one, the server may still be writing the line.
-    record Line(String text, long offset, long number, boolean isComplete) {
+    /// @param isCut whether its rest was dropped
+    record Line(String text, long offset, long number, boolean isComplete, boolean isCut) {
         long checksum() {
             var checksum = new CRC32C();
             checksum.update(text.getBytes(UTF_8));
@@ -54,21 +56,23 @@ final class LineInput {
             offset++;
         }
         long start = offset;
-        int length = 0;
+        long length = 0;
         while (fill()) {
             byte next = buffer[position++];
             offset++;
             followsCarriageReturn = next == '\r';
             if (next == '\n' || next == '\r') return line(start, length, true);
             // A log that was truncated while the server had it open starts with zeros.
-            if (length < line.length && (next != 0 || length > 0)) line[length++] = next;
+            if (next == 0 && length == 0) continue;
+            if (length < line.length) line[(int) length] = next;
+            length++;
         }
         return length == 0 ? null : line(start, length, false);
     }
 
-    private Line line(long start, int length, boolean isComplete) {
-        String text = Utf8Text.withoutMark(new String(line, 0, length, UTF_8));
-        return new Line(text, start, ++number, isComplete);
+    private Line line(long start, long length, boolean isComplete) {
+        String text = Utf8Text.withoutMark(new String(line, 0, (int) Math.min(length, line.length), UTF_8));
+        return new Line(text, start, ++number, isComplete, length > line.length);
     }
 
     private boolean fill() throws IOException {

@@ -18,6 +18,7 @@ import moldau.analytics.collect.TrackedSites;
 import moldau.analytics.collect.TrustedProxies;
 import moldau.analytics.logs.LineInput.Line;
 import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /// Reads the lines of an access log that are not in the topic yet.
@@ -166,9 +167,10 @@ public final class LogImport implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             // This record is no page view, so the program counts it and makes it a dead letter. It names the line but
             // does not quote it, because the line may hold an address.
+            String reason = line.isCut() ? InputLimit.ACCESS_LOG_LINE.refusal("it") : e.getMessage();
             var json = new StringBuilder("{\"unreadable\":\"");
             JsonStringEncoder.getInstance()
-                    .quoteAsString(source.file + ", " + countUnreadable(line, e.getMessage(), summary), json);
+                    .quoteAsString(source.file + ", " + countUnreadable(line, reason, summary), json);
             checkpoint.add(digest, json.append("\"}").toString().getBytes(UTF_8));
             return;
         }

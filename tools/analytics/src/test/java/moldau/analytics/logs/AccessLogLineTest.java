@@ -78,11 +78,11 @@ class AccessLogLineTest {
         byte[] bytes = ("\uFEFFa\r\nb\r" + "x".repeat(200_000) + "\nc").getBytes(UTF_8);
         var input = new LineInput(new ByteArrayInputStream(bytes));
 
-        assertEquals(new LineInput.Line("a", 0, 1, true), input.next());
-        assertEquals(new LineInput.Line("b", 6, 2, true), input.next());
+        assertEquals(new LineInput.Line("a", 0, 1, true, false), input.next());
+        assertEquals(new LineInput.Line("b", 6, 2, true, false), input.next());
         assertEquals(LineInput.LINE_BYTES_MAX, input.next().text().length());
         LineInput.Line last = input.next();
-        assertEquals(new LineInput.Line("c", bytes.length - 1, 4, false), last);
+        assertEquals(new LineInput.Line("c", bytes.length - 1, 4, false, false), last);
         assertNull(input.next());
 
         var again = new LineInput(new ByteArrayInputStream(bytes));
