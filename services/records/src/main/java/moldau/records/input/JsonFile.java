@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import moldau.base.Printable;
 import moldau.base.failure.Failure;
 import moldau.records.json.JsonLimits;
@@ -15,6 +16,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 
@@ -41,9 +43,20 @@ public final class JsonFile {
         this.file = file;
         this.charset = options.charset();
         this.arrayField = options.arrayField();
-        try (JsonParser parser = open()) {
+        this.only = read(parser -> {
             JsonToken first = parser.nextToken();
-            only = parser.skipChildren().nextToken() == null ? first : null;
+            return parser.skipChildren().nextToken() == null ? first : null;
+        });
+    }
+
+    private <T> T read(Function<JsonParser, T> reading) throws IOException {
+        try (JsonParser parser = open()) {
+            try {
+                return reading.apply(parser);
+            } catch (StreamConstraintsException e) {
+                // Unlike Jackson's other exceptions, this one does not know its place.
+                throw InputProblems.at(parser.currentLocation().getLineNr(), PlainJson.reason(e));
+            }
         } catch (JacksonException e) {
             throw malformed(e);
         }
@@ -65,7 +78,7 @@ public final class JsonFile {
 
     /// @param parses whether the taker needs [Value#parsed]
     public void forEach(boolean parses, Consumer<Value> taker) throws IOException {
-        try (JsonParser parser = open()) {
+        read(parser -> {
             var values = new CopyingParser(parser, JSON);
             Runnable takeValue = () -> taker.accept(values.take(parses));
             while (parser.nextToken() != null) {
@@ -78,9 +91,8 @@ public final class JsonFile {
                     throw InputProblems.at(line, "the value has no array " + InputProblems.quoted(arrayField));
                 }
             }
-        } catch (JacksonException e) {
-            throw malformed(e);
-        }
+            return null;
+        });
     }
 
     /// @return whether the parser's value has an array at this path

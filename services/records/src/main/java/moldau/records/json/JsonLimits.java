@@ -44,7 +44,7 @@ public final class JsonLimits extends StreamReadConstraints {
 
     @Override
     public void validateNestingDepth(int levels) {
-        if (levels > _maxNestingDepth) throw new StreamConstraintsException(depth.refusal("it"));
+        if (levels > _maxNestingDepth) throw new StreamConstraintsException(depth.refusal("the text"));
     }
 
     @Override

@@ -110,9 +110,10 @@ public final class PlainJson {
 
     /// What a parser has found wrong and where, in words for users.
     public static String complaint(JacksonException e) {
+        if (e instanceof StreamConstraintsException) return reason(e);
         String where = e.getLocation() == null ? ""
                 : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
-        return (e instanceof StreamConstraintsException ? "JSON" : "malformed JSON") + where + ": " + reason(e);
+        return "malformed JSON" + where + ": " + reason(e);
     }
 
     /// What a parser has found wrong, without its advice to programmers.

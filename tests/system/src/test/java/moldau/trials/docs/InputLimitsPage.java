@@ -8,15 +8,17 @@ final class InputLimitsPage {
     private static final String INTRODUCTION = """
             # Limits of inputs
 
-            Each file or text that you give to a command or a service has a limit of size and nesting. An input of exactly that size
-            is accepted. Past it, the command fails, or the request gets status 413, with a message that names the limit:
+            Each file or text that you give to a command or a service has a limit of size and nesting. An input of
+            exactly that size is accepted. Past it, the command fails, or the request gets status 413, or 422 from the
+            schema registry. The message names the limit:
 
             ```text
             error M-2004 UNREADABLE_FILE  app.properties cannot be read: %s
             ```
 
-            A limit marked *heap* is proportional to the Java heap, up to 1 GiB. The table gives it for the 256 MB that commands have by default, and
-            `KAFKA_HEAP_OPTS=-Xmx1g` makes it four times as large. The other limits are fixed. An emoji counts as two characters.
+            A limit marked *heap* is proportional to the Java heap, up to 1 GiB. The table gives it for the 256 MB that
+            commands have by default, and `KAFKA_HEAP_OPTS=-Xmx1g` makes it four times as large. The other limits are
+            fixed. An emoji counts as two characters.
 
             | the limit for | is | applies to |
             |---|--:|---|
@@ -25,17 +27,19 @@ final class InputLimitsPage {
 
             ## Other limits
 
-            - A record must also fit the producer's `max.request.size` and the topic's `max.message.bytes`, which are about 1 MiB unless you
-              raise them.
+            - A record must also fit the producer's `max.request.size` and the topic's `max.message.bytes`, which are
+              about 1 MiB unless you raise them.
             - The exponent of a number that is converted or compared may be up to 10,000.
-            - The [schema registry](schema-registry.md) limits the memory of its schemas, and the size of the records that are decoded.
-              The [REST proxy](rest-proxy.md#limits) and the [console](console.md#limits) limit their time, memory and callers.
-            - The operating system limits the length of a command line. Linux allows 128 KiB for one argument, such as a query.
+            - The [schema registry](schema-registry.md) limits the memory of its schemas, and the size of the records
+              that are decoded. The [REST proxy](rest-proxy.md#limits) and the [console](console.md#limits) limit their
+              time, memory and callers.
+            - The operating system limits the length of a command line. Linux allows 128 KiB for one argument, such as a
+              query.
 
             ## If memory still runs out
 
-            An input within its limits can have a shape that needs more memory than the command has, such as a JSON value or a
-            payload file that consists of millions of tiny parts. The command then ends with `M-2055 OUT_OF_MEMORY`, or with
+            An input within its limits can have a shape that needs more memory than the command has, such as a payload
+            file that consists of millions of tiny parts. The command then ends with `M-2055 OUT_OF_MEMORY`, or with
             `M-2056 STACK_EXHAUSTED`, and names the option that gives it more.
             """;
 

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import moldau.base.failure.InputLimit;
@@ -184,7 +185,7 @@ class InputLimitsTest {
     }
 
     private static Outcome produce(String input, String... options) throws Exception {
-        return run(Stream.concat(Stream.of("produce", RECORDS, file("input", input), "-z", "lz4",
+        return run(Stream.concat(Stream.of("produce", RECORDS, file("input", input),
                         "-X", "max.request.size=" + RECORD_BYTES_MAX, "-X", "buffer.memory=" + RECORD_BYTES_MAX),
                 Stream.of(options)).toArray(String[]::new));
     }
@@ -234,7 +235,7 @@ class InputLimitsTest {
                             .header("Content-Type", "application/json").expectContinue(true)
                             .POST(HttpRequest.BodyPublishers.ofString(body)).build(),
                     HttpResponse.BodyHandlers.ofString());
-            assertTrue(response.statusCode() == 200 || response.statusCode() == 413, response + " " + response.body());
+            assertTrue(Set.of(200, 413, 422).contains(response.statusCode()), response + " " + response.body());
             return new Outcome(response.statusCode() == 200, response.body());
         }
     }
