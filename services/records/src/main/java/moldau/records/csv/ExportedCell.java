@@ -1,7 +1,7 @@
 package moldau.records.csv;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import moldau.records.json.PlainJson;
@@ -31,10 +31,16 @@ public final class ExportedCell {
             // Inside a list or an object, NaN is written as a text.
             case Double _ -> false;
             case String text -> keepsText(text);
-            case List<?> list -> list.stream().allMatch(ExportedCell::keeps);
-            case Map<?, ?> map -> keeps(List.copyOf(map.keySet())) && keeps(new ArrayList<>(map.values()));
+            case List<?> list -> keepsAll(list);
+            case Map<?, ?> map -> keepsAll(map.keySet()) && keepsAll(map.values());
             case null, default -> true;
         };
+    }
+
+    /// A stream would take ten frames for each level, and the stack would not hold the deepest JSON.
+    private static boolean keepsAll(Collection<?> fields) {
+        for (Object each : fields) if (!keeps(each)) return false;
+        return true;
     }
 
     /// The digits of a number are counted, so that it need not be printed.

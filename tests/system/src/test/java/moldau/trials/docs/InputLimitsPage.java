@@ -9,8 +9,8 @@ final class InputLimitsPage {
             # Limits of inputs
 
             Each file or text that you give to a command or a service has a limit of size and nesting. An input of
-            exactly that size is accepted. Past it, the command fails, or the request gets status 413, or 422 from the
-            schema registry. The message names the limit:
+            exactly that size is accepted. Past it, the command fails, or the request gets a status of 4xx, which is
+            413 for a body that is too large, and 422 at the schema registry. The message names the limit:
 
             ```text
             error M-2004 UNREADABLE_FILE  app.properties cannot be read: %s
@@ -80,7 +80,8 @@ final class InputLimitsPage {
                     + " source file of `moldau migrate`.";
             case CONDITION -> "[Conditions](conditions.md), as in `--where`.";
             case QUERY -> "The text of a query of [`moldau sql`](sql.md).";
-            case QUERY_DEPTH -> "Expressions and subqueries. Each term of a sum is one level.";
+            case QUERY_DEPTH -> "Expressions and subqueries, as DuckDB counts them. Each term of a sum is one level,"
+                    + " and the query around it takes up to ten.";
             case QUERY_COLUMNS -> "The different fields of a topic, if a query asks for all of them.";
             case ACCESS_LOG_LINE -> "[Web analytics](web-analytics.md#access-logs) ignores the rest of a longer line."
                     + " If that leaves no request, the line is reported as unreadable, and the import goes on.";

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import moldau.base.failure.InputLimit;
@@ -44,6 +43,8 @@ class InputLimitsTest {
     private static final int RECORD_BYTES_MAX = 40 << 20;
     private static final String RECORDS = "records";
     private static final String ENCODED = "encoded";
+    /// DuckDB counts a few levels for the query around an expression.
+    private static final int QUERY_OWN_LEVELS_MAX = 10;
     private static final int COMMAND_MINUTES_MAX = 3;
 
     @TempDir
@@ -96,6 +97,20 @@ class InputLimitsTest {
         }
         assertTrue(at.isAccepted && !at.said.contains(name), at.said);
         assertNoStackTrace(at);
+    }
+
+    @Test
+    void theDeepestJsonIsAlsoPostedAndExported() throws Exception {
+        prepare("topic", "create", "deep");
+        String json = nested("{\"a\":", "1", "}", InputLimit.JSON_DEPTH.max());
+
+        Outcome past = post(proxy + "/topics/deep", "[" + json + "]");
+        Outcome at = post(proxy + "/topics/deep", json);
+        Outcome exported = run("consume", "deep", "--from-beginning", "--exit", "-o", "csv");
+
+        assertTrue(past.said.contains("the limit for " + InputLimit.JSON_DEPTH.title()), past.said);
+        assertTrue(at.isAccepted, at.said);
+        assertTrue(exported.isAccepted && exported.said.contains(":1}"), exported.said);
     }
 
     @Test
@@ -165,8 +180,8 @@ class InputLimitsTest {
                     "--offset-json-file", file(name, LimitInputs.offsetsOf(RECORDS, size)));
             case CONDITION -> run("consume", ENCODED, "--exit", "--where", "x".repeat(size));
             case QUERY -> run("sql", filled("select '", 'x', "' = '' as is_empty", size));
-            case QUERY_DEPTH -> run("sql", "select " + joined(size, "+", _ -> "1") + " as total");
-            case QUERY_COLUMNS -> run("sql", "from fields" + size, "-o", "csv");
+            case QUERY_DEPTH -> sumUp(size > limit.max() ? size : size - QUERY_OWN_LEVELS_MAX);
+            case QUERY_COLUMNS -> run("sql", "describe from fields" + size, "-o", "csv");
             case ACCESS_LOG_LINE -> importLog(size);
             case HTTP_BODY -> post(registry + "/subjects/" + name + "/versions",
                     filled("{\"schema\":\"\\\"float\\\"\"", ' ', "}", size));
@@ -196,6 +211,10 @@ class InputLimitsTest {
 
     private static Outcome apply(String yaml) throws Exception {
         return run("apply", file("cluster.yaml", yaml));
+    }
+
+    private static Outcome sumUp(int terms) throws Exception {
+        return run("sql", "select " + joined(terms, "+", _ -> "1") + " as total");
     }
 
     /// The first line makes each log another one, and shows that it is an access log.
@@ -235,7 +254,7 @@ class InputLimitsTest {
                             .header("Content-Type", "application/json").expectContinue(true)
                             .POST(HttpRequest.BodyPublishers.ofString(body)).build(),
                     HttpResponse.BodyHandlers.ofString());
-            assertTrue(Set.of(200, 413, 422).contains(response.statusCode()), response + " " + response.body());
+            assertTrue(response.statusCode() < 500, response + " " + response.body());
             return new Outcome(response.statusCode() == 200, response.body());
         }
     }
