@@ -1,6 +1,7 @@
 package moldau.wire.batch;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import moldau.base.fault.Malformed;
 import moldau.wire.Varint;
 
@@ -17,9 +18,11 @@ final class RecordBytes {
     private final PieceLimit limit;
     private ByteBuffer kept;
     private ByteBuffer window;
-    /// The window's bytes while it holds a compressed block, and otherwise null. A record's lengths are read byte by
-    /// byte, which costs far less from an array.
+    /// The window's bytes if they are on the heap, and otherwise null. A record's lengths are read byte by byte, which
+    /// costs far less from an array.
     private byte[] array;
+    /// Where the window begins in that array.
+    private int arrayOffset;
     private int position;
     private int end;
     /// Bytes that have left the window at its front, less the position the block began at.
@@ -39,8 +42,11 @@ final class RecordBytes {
 
     /// Reads `size` bytes at `at` as they are.
     void plain(ByteBuffer buffer, int at, int size) {
+        // A block that ends behind the buffer's limit must still fail when it is read.
+        boolean isInArray = buffer.hasArray() && at >= 0 && size >= 0 && size <= buffer.limit() - at;
         window = buffer;
-        array = null;
+        array = isInArray ? buffer.array() : null;
+        arrayOffset = isInArray ? buffer.arrayOffset() : 0;
         position = at;
         end = at + size;
         before = -at;
@@ -54,6 +60,7 @@ final class RecordBytes {
         }
         window = kept;
         array = kept.array();
+        arrayOffset = 0;
         position = 0;
         end = 0;
         before = 0;
@@ -90,7 +97,16 @@ final class RecordBytes {
     }
 
     private byte byteAt(int at) {
-        return array != null ? array[at] : window.get(at);
+        return array != null ? array[arrayOffset + at] : window.get(at);
+    }
+
+    /// Copies bytes that lie in the window.
+    byte[] copy(int at, int size) {
+        // Unlike a new array that is filled afterwards, this one is not zeroed first.
+        if (array != null) return Arrays.copyOfRange(array, arrayOffset + at, arrayOffset + at + size);
+        byte[] copy = new byte[size];
+        window.get(at, copy);
+        return copy;
     }
 
     int int32() {

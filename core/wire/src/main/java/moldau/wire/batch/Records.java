@@ -404,18 +404,12 @@ public final class Records implements AutoCloseable {
 
     /// @return a copy, null if absent
     public byte[] keyBytes() {
-        return hasKey() ? copy(keyPosition, keySize) : null;
+        return hasKey() ? bytes.copy(keyPosition, keySize) : null;
     }
 
     /// @return a copy, null if absent
     public byte[] valueBytes() {
-        return hasValue() ? copy(valuePosition, valueSize) : null;
-    }
-
-    private byte[] copy(int position, int size) {
-        byte[] copy = new byte[size];
-        bytes.window().get(position, copy);
-        return copy;
+        return hasValue() ? bytes.copy(valuePosition, valueSize) : null;
     }
 
     public int headerCount() {
