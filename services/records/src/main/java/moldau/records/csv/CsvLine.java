@@ -9,6 +9,7 @@ import moldau.records.value.NumberText;
 public final class CsvLine {
     /// pandas reads only 17 digits of a number, and counts the zeros after the point among them.
     private static final int SCALE_MAX = 16;
+    private static final int USUAL_CELL_CHARS = 16;
     private static final String FORMULA_SIGNS = "-=+@＝＋－＠";
     /// What may stand between the digits of a number, in any notation.
     private static final String NUMBER_SIGNS = ".'’ \u00a0\u202f．，";
@@ -31,7 +32,7 @@ public final class CsvLine {
 
     /// @param isPlain whether texts stay as they are, for a program that runs no formulas
     public static String of(List<?> cells, boolean isPlain) {
-        var line = new StringBuilder();
+        var line = new StringBuilder(cells.size() * USUAL_CELL_CHARS);
         for (Object each : cells) {
             switch (each) {
                 case null -> { }

@@ -94,15 +94,21 @@ public final class ExportedCell {
     }
 
     static boolean holdsStructure(String text) {
-        int start = 0;
-        while (text.startsWith("'", start)) start++;
-        return isStructure(text.substring(start));
+        for (int start = 0; start < text.length(); start++) {
+            char first = text.charAt(start);
+            if (first != '\'') return opensStructure(first) && isStructure(text.substring(start));
+        }
+        return false;
+    }
+
+    private static boolean opensStructure(char first) {
+        return first == '{' || first == '[';
     }
 
     /// @return null unless the text is an object or a list
     static Object structure(String text) {
         try {
-            return text.startsWith("{") || text.startsWith("[") ? PlainJson.read(text) : null;
+            return !text.isEmpty() && opensStructure(text.charAt(0)) ? PlainJson.read(text) : null;
         } catch (IllegalArgumentException e) {
             return null;
         }

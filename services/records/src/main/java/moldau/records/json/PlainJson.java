@@ -39,6 +39,7 @@ public final class PlainJson {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS).build();
     /// Larger exponents are rejected, because arithmetic with `1e999999999` would take minutes.
     private static final int EXPONENT_MAX = 10_000;
+    private static final int PIECE_CHARS = 1 << 10;
     /// Matches the hints for programmers in Jackson's error messages, which are removed for users.
     private static final Pattern ADVICE = Pattern.compile(
             "(?s)(: enable `| \\((not recognized as|start marker at|for \\w+ starting at|consider)).*");
@@ -207,6 +208,7 @@ public final class PlainJson {
     /// Programs that cut a string in the middle of an emoji write half of a surrogate pair. JSON can hold that as an
     /// escape, but UTF-8 has no bytes for it.
     public static String withHalvesEscaped(String json) {
+        if (!hasSurrogates(json)) return json;
         StringBuilder escaped = null;
         int copied = 0;
         // This loop has no calls. Those that the compiler did not inline took a quarter of the time of decoding.
@@ -223,6 +225,17 @@ public final class PlainJson {
             copied = at + 1;
         }
         return escaped == null ? json : escaped.append(json, copied, json.length()).toString();
+    }
+
+    /// Looks at arrays, because the compiler may leave a call for each character of a string. That took a third of the
+    /// time of decoding Avro.
+    private static boolean hasSurrogates(String text) {
+        char[] piece = new char[Math.min(text.length(), PIECE_CHARS)];
+        for (int from = 0; from < text.length(); from += piece.length) {
+            text.getChars(from, Math.min(text.length(), from + piece.length), piece, 0);
+            for (char each : piece) if (each >= Character.MIN_SURROGATE && each <= Character.MAX_SURROGATE) return true;
+        }
+        return false;
     }
 
     /// Writes a value to a Jackson generator of any format.

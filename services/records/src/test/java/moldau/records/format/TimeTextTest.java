@@ -3,8 +3,10 @@ package moldau.records.format;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,5 +33,12 @@ class TimeTextTest {
             "2026-03-04T10:30:07.", "2026-03-04T10:30:07.1234567890", "2026-03-04T10:30+19", "2026-03-04T10:30Zoo"})
     void otherTextsAreNoTimes(String text) {
         assertNull(TimeText.parse(text));
+    }
+
+    @Test
+    void aTimestampIsWrittenAsAnInstantIs() {
+        long[] times = {0, 7, 50, 60_000, 86_399_999, 1_772_366_400_500L, 253_402_300_800_000L, Long.MAX_VALUE};
+
+        for (long each : times) assertEquals(Instant.ofEpochMilli(each).toString(), TimeText.ofMillis(each));
     }
 }

@@ -31,6 +31,7 @@ final class Reading {
     private static final int LONG_POLL_RECORDS = 10_000;
     /// The records of one poll still fit into the processor's cache.
     private static final int LONG_POLL_BYTES = 1 << 20;
+    private static final int PARTITION_FETCH_BYTES = 4 << 20;
 
     final Terminal terminal;
     private final ClusterClients cluster;
@@ -58,12 +59,14 @@ final class Reading {
         finder = sink;
     }
 
-    /// Lets the consumers that are opened from now on return more records at once, which spares much work for each
-    /// poll. It is not for a member of a group, which must poll in time also while its output is read slowly.
+    /// Lets the consumers that are opened from now on fetch and return more records at once, which spares much work for
+    /// each request and poll. It is not for a member of a group, which must poll in time however slowly its output is
+    /// read.
     void preferLongPolls() {
+        if (left < LONG_POLL_RECORDS) return;
         hasLongPolls = true;
-        boolean wantsFew = left < LONG_POLL_RECORDS;
-        if (!wantsFew) cluster.prefer("max.poll.records", Integer.toString(LONG_POLL_RECORDS));
+        cluster.prefer("max.poll.records", Integer.toString(LONG_POLL_RECORDS));
+        cluster.prefer("max.partition.fetch.bytes", Integer.toString(PARTITION_FETCH_BYTES));
     }
 
     /// What comes before is passed over.
