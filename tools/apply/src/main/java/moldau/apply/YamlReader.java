@@ -98,12 +98,13 @@ final class YamlReader {
         Node node = node(name, line, event);
         valueCount += event instanceof AliasEvent && node instanceof Collection all ? all.valueCount : 1;
         if (valueCount > InputLimit.YAML_VALUES.max()) throw events.past(InputLimit.YAML_VALUES, line(event));
-        return new YamlValue(name, line, switch (node) {
+        Object content = switch (node) {
             case Scalar it when it.isPlain && NULLS.contains(it.text) -> null;
             case Scalar it -> DOCUMENTS.contains(name) ? it.text : visible(it);
             case Collection it -> it.content;
             case Unfinished it -> throw new FileProblem(it.line, it.name + " contains an alias of itself", null);
-        });
+        };
+        return new YamlValue(name, line, content);
     }
 
     private static Optional<String> tag(Event event) {
