@@ -504,7 +504,8 @@ class FormatsTest {
 
     @Test
     void protobufIsBoundedInDepthAndSize() {
-        assertRefused("nested", () -> parse(SchemaType.PROTOBUF, "message M {".repeat(101) + "}".repeat(101)));
+        assertRefused("nesting of a Protobuf schema",
+                () -> parse(SchemaType.PROTOBUF, "message M {".repeat(101) + "}".repeat(101)));
         ParsedSchema schema = parse(SchemaType.PROTOBUF, "syntax='proto3'; import 'google/protobuf/any.proto';"
                 + " message M { google.protobuf.Any a = 1; repeated M m = 2; int32 " + "n".repeat(10_000) + " = 3; }");
         assertRefused("MB as JSON", () -> json(schema, "00" + "1200".repeat(2_000)));
