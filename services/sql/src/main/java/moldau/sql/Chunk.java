@@ -7,7 +7,7 @@ import org.duckdb.DuckDBColumnType;
 import org.duckdb.DuckDBDataChunkWriter;
 import org.duckdb.DuckDBWritableVector;
 
-/// Gathers rows, and hands them to DuckDB column by column. For one thread.
+/// Gathers rows, and hands them to DuckDB column by column. A cell is null unless it is set. For one thread.
 final class Chunk {
     /// The number of rows that DuckDB takes at once.
     static final int ROWS_MAX = 2048;
@@ -17,37 +17,63 @@ final class Chunk {
 
     private final DuckDBColumnType[] carriers;
     private final int rowsMax;
-    /// Row after row. Each chunk gets a new array, so that its cells die young with it.
-    private Object[] cells;
+    /// These three have row after row. A number is the bits of a double, or 1 for true.
+    private final long[] numbers;
+    private final boolean[] hasNumber;
+    /// Each chunk gets a new array, so that its texts die young with it.
+    private byte[][] texts;
     private int rows;
+    /// Where the unfinished row begins.
+    private int start;
     private long textBytes;
     private long textBytesBefore;
 
     Chunk(List<Column> columns) {
         carriers = columns.stream().map(each -> each.type().carrier()).toArray(DuckDBColumnType[]::new);
         rowsMax = Math.clamp(CELLS_MAX / Math.max(1, carriers.length), 1, ROWS_MAX);
-        cells = new Object[rowsMax * carriers.length];
+        numbers = new long[rowsMax * carriers.length];
+        hasNumber = new boolean[numbers.length];
+        texts = new byte[numbers.length][];
     }
 
-    /// Sets a cell of the unfinished row, which is otherwise null.
+    /// Sets a cell of the unfinished row.
     ///
     /// @param cell as [Cells] spells it, or null
     void set(int column, Object cell) {
-        cells[rows * carriers.length + column] = cell instanceof String text ? utf8(text) : cell;
+        if (cell instanceof String text) setText(column, text);
+        else if (cell instanceof Long number) setNumber(column, number);
+        else if (cell instanceof Double number) setNumber(column, Double.doubleToRawLongBits(number));
+        else if (cell instanceof Boolean flag) setFlag(column, flag);
+        else setNull(column);
     }
 
-    private byte[] utf8(String text) {
+    void setNumber(int column, long number) {
+        numbers[start + column] = number;
+        hasNumber[start + column] = true;
+    }
+
+    void setFlag(int column, boolean flag) {
+        setNumber(column, flag ? 1 : 0);
+    }
+
+    void setText(int column, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        texts[start + column] = bytes;
         textBytes += bytes.length;
-        return bytes;
+    }
+
+    private void setNull(int column) {
+        hasNumber[start + column] = false;
+        texts[start + column] = null;
     }
 
     void clearRow() {
-        Arrays.fill(cells, rows * carriers.length, (rows + 1) * carriers.length, null);
+        for (int i = 0; i < carriers.length; i++) setNull(i);
     }
 
     void endRow() {
         rows++;
+        start += carriers.length;
     }
 
     boolean isFull() {
@@ -65,27 +91,29 @@ final class Chunk {
         assert count <= out.capacity() : count;
         for (int i = 0; i < carriers.length && count > 0; i++) {
             if (carriers[i] == DuckDBColumnType.VARCHAR) writeTexts(i, out.vector(i));
-            else write(i, out.vector(i));
+            else writeNumbers(i, out.vector(i));
         }
-        cells = new Object[cells.length];
+        Arrays.fill(hasNumber, 0, start, false);
+        texts = new byte[texts.length][];
         rows = 0;
+        start = 0;
         textBytesBefore = textBytes;
         return count;
     }
 
     private void writeTexts(int column, DuckDBWritableVector vector) {
-        var texts = new byte[rows][];
-        for (int row = 0; row < rows; row++) texts[row] = (byte[]) cells[row * carriers.length + column];
-        vector.setStringUtf8Batch(0, texts);
+        var own = new byte[rows][];
+        for (int row = 0; row < rows; row++) own[row] = texts[row * carriers.length + column];
+        vector.setStringUtf8Batch(0, own);
     }
 
-    private void write(int column, DuckDBWritableVector vector) {
-        for (int row = 0; row < rows; row++) {
-            Object cell = cells[row * carriers.length + column];
-            if (cell == null) vector.setNull(row);
-            else if (cell instanceof Long number) vector.setLong(row, number);
-            else if (cell instanceof Double number) vector.setDouble(row, number);
-            else vector.setBoolean(row, (Boolean) cell);
+    private void writeNumbers(int column, DuckDBWritableVector vector) {
+        DuckDBColumnType carrier = carriers[column];
+        for (int row = 0, at = column; row < rows; row++, at += carriers.length) {
+            if (!hasNumber[at]) vector.setNull(row);
+            else if (carrier == DuckDBColumnType.BIGINT) vector.setLong(row, numbers[at]);
+            else if (carrier == DuckDBColumnType.DOUBLE) vector.setDouble(row, Double.longBitsToDouble(numbers[at]));
+            else vector.setBoolean(row, numbers[at] != 0);
         }
     }
 }

@@ -83,7 +83,7 @@ final class FitCheck implements ValueSink {
     @Override
     public void bool(boolean value) {
         check(Simple.BOOLEAN);
-        if (out != null) out.put(value);
+        if (out != null) out.bool(value);
     }
 
     @Override
@@ -91,7 +91,7 @@ final class FitCheck implements ValueSink {
         if (isChecked() && !(stays(TypeInference.withInteger(place.type, value)) && place.notes.covers(value))) {
             misfit();
         }
-        if (out != null) out.put(value);
+        if (out != null) out.integer(value);
     }
 
     @Override
@@ -121,7 +121,7 @@ final class FitCheck implements ValueSink {
     @Override
     public void text(String value) {
         if (isChecked()) check(value);
-        if (out != null) out.put(value);
+        if (out != null) out.text(value);
     }
 
     private void check(String text) {
@@ -182,7 +182,7 @@ final class FitCheck implements ValueSink {
 
     @Override
     public void beginObject(String typeName) {
-        if (!place.takesObjects()) misfit();
+        if (!place.beginObject()) misfit();
         Frame frame = enter();
         frame.number = ++objects;
         frame.keys = place.type instanceof ValueType.MapOf ? new HashSet<>() : null;

@@ -21,6 +21,7 @@ final class KnownPlace {
     long lastObject;
     private final int depth;
     private final Map<String, KnownPlace> fields = new HashMap<>();
+    private UsualOrder<KnownPlace> order;
     private KnownPlace element;
 
     KnownPlace(ValueType type, ValueType declared, ValueNotes notes, int depth) {
@@ -44,13 +45,20 @@ final class KnownPlace {
         return element;
     }
 
-    boolean takesObjects() {
-        return isOpen || type instanceof ValueType.Struct || type instanceof ValueType.MapOf;
+    /// Gets ready for the fields of an object, and returns false if none is known here.
+    boolean beginObject() {
+        if (isOpen) return true;
+        if (order == null) order = new UsualOrder<>(this::lookUp);
+        order.beginObject();
+        return type instanceof ValueType.Struct || type instanceof ValueType.MapOf;
     }
 
     /// @return null if the field is not known
     KnownPlace field(String name) {
-        if (isOpen) return OPEN;
+        return isOpen ? OPEN : order.field(name);
+    }
+
+    private KnownPlace lookUp(String name) {
         return fields.get(name) instanceof KnownPlace known ? known : newField(name);
     }
 

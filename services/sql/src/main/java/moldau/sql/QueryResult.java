@@ -18,6 +18,9 @@ import moldau.records.json.PlainJson;
 
 /// The complete result of a [TopicQuery], as rows of texts, as CSV, as JSON Lines or as Parquet.
 public final class QueryResult {
+    /// The 15 digits that each double holds, and the point.
+    private static final int SHORT_NUMBER_CHARS_MAX = 16;
+
     @FunctionalInterface
     public interface RowTaker {
         /// @param row has null for SQL's null
@@ -46,11 +49,20 @@ public final class QueryResult {
             if (type.equals("BOOLEAN")) return Boolean::valueOf;
             if (type.equals("VARCHAR")) return text -> text;
             if (type.matches("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)|FLOAT|DOUBLE|DECIMAL.*\\)")) {
-                return text -> Character.isDigit(text.charAt(text.length() - 1)) ? PlainJson.number(text)
-                        : new CsvLine.Spelled(text);
+                return text -> Character.isDigit(text.charAt(text.length() - 1)) && !isShortFraction(text)
+                        ? PlainJson.number(text) : new CsvLine.Spelled(text);
+            }
+            // A date needs neither quotes nor a mark, unless it is the word `infinity`.
+            if (type.matches("DATE|TIMESTAMP[A-Z_ ]*")) {
+                return text -> Character.isDigit(text.charAt(0)) ? new CsvLine.Spelled(text) : text;
             }
             return text -> ExportedCell.isStructure(text) ? new CsvLine.Json(text) : text;
         }
+    }
+
+    /// Whether a number is written as it stands, and no program rounds it, so that it need not be parsed.
+    private static boolean isShortFraction(String number) {
+        return number.length() <= SHORT_NUMBER_CHARS_MAX && number.indexOf('.') >= 0 && number.indexOf('e') < 0;
     }
 
     private final LockedDatabase database;
@@ -100,7 +112,7 @@ public final class QueryResult {
         List<Function<String, Object>> types = headings.stream().map(Heading::csvCell).toList();
         println(out, csv.header(names));
         eachRow(row -> {
-            var cells = new ArrayList<>();
+            var cells = new ArrayList<>(row.length);
             for (String each : row) cells.add(each == null ? null : types.get(cells.size()).apply(each));
             println(out, csv.row(names, cells, _ -> false));
         });
@@ -121,6 +133,7 @@ public final class QueryResult {
     }
 
     private static void println(OutputStream out, String line) throws IOException {
-        out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        out.write(line.getBytes(StandardCharsets.UTF_8));
+        out.write('\n');
     }
 }

@@ -50,6 +50,7 @@ final class RowMaker implements RecordReader {
     private final RowSink sink;
     private final boolean needsBytes;
     private final Set<ReadingPlan> checked = Collections.newSetFromMap(new WeakHashMap<>());
+    private ReadingPlan lastChecked;
     private long skipped;
 
     /// @param survey knows the types of the columns, and belongs to this maker
@@ -103,14 +104,14 @@ final class RowMaker implements RecordReader {
         for (int i : owns) {
             Column column = wanted.get(i);
             try {
-                chunk.set(i, switch (column.own()) {
-                    case TIMESTAMP -> micros(at.timestamp());
-                    case PARTITION -> (long) partition.partition();
-                    case OFFSET -> at.offset();
-                    case KEY -> whole(column, values.key(record));
-                    case VALUE -> whole(column, run.cells.ofWhole(values.value(record)));
-                    case HEADERS -> headers(at.headers());
-                });
+                switch (column.own()) {
+                    case TIMESTAMP -> putTime(i, at.timestamp());
+                    case PARTITION -> chunk.setNumber(i, partition.partition());
+                    case OFFSET -> chunk.setNumber(i, at.offset());
+                    case KEY -> chunk.set(i, whole(column, values.key(record)));
+                    case VALUE -> chunk.set(i, whole(column, run.cells.ofWhole(values.value(record))));
+                    case HEADERS -> chunk.setText(i, headers(at.headers()));
+                }
             } catch (IllegalArgumentException e) {
                 return undecodable(column.name(), record, e);
             }
@@ -120,7 +121,9 @@ final class RowMaker implements RecordReader {
 
     /// Without the latest version of its schema, a record cannot get that version's defaults and names.
     private TypedValue checked(TypedValue value) {
-        if (!checked.add(value.plan())) return value;
+        if (value.plan() == lastChecked) return value;
+        lastChecked = value.plan();
+        if (!checked.add(lastChecked)) return value;
         for (Column each : wanted) {
             boolean isField = each.own() == null && !each.field().equals(NamedRecord.TYPE_FIELD);
             if (isField && value.plan().doubtAbout(each.field()) instanceof String doubt) {
@@ -150,9 +153,9 @@ final class RowMaker implements RecordReader {
         return skipped;
     }
 
-    /// @return null for no time, and for one that SQL cannot hold
-    private static Long micros(long timestampMs) {
-        return timestampMs < 0 || timestampMs >= Long.MAX_VALUE / 1_000 ? null : timestampMs * 1_000;
+    /// The cell stays null for no time, and for one that SQL cannot hold.
+    private void putTime(int column, long timestampMs) {
+        if (timestampMs >= 0 && timestampMs < Long.MAX_VALUE / 1_000) chunk.setNumber(column, timestampMs * 1_000);
     }
 
     private static Object whole(Column column, String text) {

@@ -11,9 +11,10 @@ import moldau.records.format.NamedRecord;
 final class RowSink implements BoxingSink {
     /// @param spelling null if the column is nested
     /// @param json null if the column has only scalars
-    private record Target(int column, UnaryOperator<Object> spelling, CarriedJson json) {}
+    private record Target(int column, SqlType type, UnaryOperator<Object> spelling, CarriedJson json) {}
 
     private final Map<String, Target> targets = new HashMap<>();
+    private final UsualOrder<Target> order = new UsualOrder<>(targets::get);
     private final Chunk chunk;
     /// That of the current field.
     private Target target;
@@ -27,7 +28,7 @@ final class RowSink implements BoxingSink {
             if (each.own() != null) continue;
             SqlType type = each.type();
             boolean hasParts = type.isNested() || type == SqlType.Simple.JSON;
-            targets.put(each.field(), new Target(i, type.isNested() ? null : cells.spelling(type),
+            targets.put(each.field(), new Target(i, type, type.isNested() ? null : cells.spelling(type),
                     hasParts ? new CarriedJson(type, names.within(each.name()), cells) : null));
         }
     }
@@ -46,6 +47,29 @@ final class RowSink implements BoxingSink {
     public void put(Object value) {
         if (depth > 1) target.json.put(value);
         else if (depth == 1) chunk.set(target.column, value == null ? null : target.spelling.apply(value));
+    }
+
+    /// Whether the next value goes into a column of its very own type, so that it need not be spelled.
+    private boolean isPlainly(SqlType type) {
+        return depth == 1 && target.type == type;
+    }
+
+    @Override
+    public void bool(boolean value) {
+        if (isPlainly(SqlType.Simple.BOOLEAN)) chunk.setFlag(target.column, value);
+        else put(value);
+    }
+
+    @Override
+    public void integer(long value) {
+        if (isPlainly(SqlType.Simple.BIGINT)) chunk.setNumber(target.column, value);
+        else put(value);
+    }
+
+    @Override
+    public void text(String value) {
+        if (isPlainly(SqlType.Simple.VARCHAR)) chunk.setText(target.column, value);
+        else put(value);
     }
 
     private CarriedJson enter() {
@@ -74,13 +98,14 @@ final class RowSink implements BoxingSink {
             return;
         }
         depth = 1;
+        order.beginObject();
         if (typeName != null && field(NamedRecord.TYPE_FIELD)) put(typeName);
     }
 
     @Override
     public boolean field(String name) {
         if (depth > 1) return target.json.field(name);
-        target = targets.get(name);
+        target = order.field(name);
         return target != null;
     }
 
