@@ -19,7 +19,7 @@ final class BatchRecords implements AutoCloseable {
         this.reader = reader;
     }
 
-    /// Starts reading a batch. The caller must not modify it until [#next] returns false.
+    /// Starts reading a batch. The caller must not modify it until [#readOn] returns true.
     void begin(Slice of, Batch next) {
         slice = of;
         batch = next;
@@ -27,16 +27,16 @@ final class BatchRecords implements AutoCloseable {
         seen = 0;
     }
 
-    /// Hands the reader the next record that belongs to the slice, and returns false if the batch has none.
-    boolean next() {
+    /// Hands the reader the records that belong to the slice, and returns false if it is full before their end.
+    boolean readOn() {
         while (seen < count) {
+            if (reader.isFull()) return false;
             advance();
             if (!slice.contains(at.offset())) continue;
             records++;
             reader.read(slice.partition(), batch, at);
-            return true;
         }
-        return false;
+        return true;
     }
 
     private void advance() {

@@ -133,7 +133,6 @@ public final class QueryResult {
     }
 
     private static void println(OutputStream out, String line) throws IOException {
-        out.write(line.getBytes(StandardCharsets.UTF_8));
-        out.write('\n');
+        out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

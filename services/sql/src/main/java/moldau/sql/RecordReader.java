@@ -9,4 +9,9 @@ import moldau.wire.batch.Records;
 interface RecordReader {
     /// @param at is at the record
     void read(TopicPartition partition, Batch batch, Records at);
+
+    /// Whether it takes no more records for now.
+    default boolean isFull() {
+        return false;
+    }
 }

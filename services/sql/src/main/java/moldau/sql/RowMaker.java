@@ -79,6 +79,11 @@ final class RowMaker implements RecordReader {
         if (isRow && putOwns(partition, at, record)) chunk.endRow();
     }
 
+    @Override
+    public boolean isFull() {
+        return chunk.isFull();
+    }
+
     /// @return false if the record is left out
     private boolean putFields(Received record) {
         try {

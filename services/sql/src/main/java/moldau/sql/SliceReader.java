@@ -49,15 +49,13 @@ final class SliceReader implements AutoCloseable {
         return new Batch().wrap(copies.slice(start, batch.size()));
     }
 
-    /// Hands over the next record, and returns false if there is none.
-    boolean next() {
-        while (!current.next()) {
-            if (batches.isEmpty() && !fetch()) return false;
+    /// Hands over records until the [RecordReader] is full, or there are no more.
+    void readOn() {
+        while (current.readOn() && (!batches.isEmpty() || fetch())) {
             Batch batch = batches.remove();
             reached.put(slice, batch.baseOffset());
             current.begin(slice, batch);
         }
-        return true;
     }
 
     /// @return false if all slices are read

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -191,7 +192,8 @@ public final class TopicQuery implements AutoCloseable {
     /// The fields are first tried together, because most queries only show them.
     private void checkTimeTexts() throws SQLException {
         List<SomeTimes> fields = leaves().filter(SomeTimes.class::isInstance).map(SomeTimes.class::cast).toList();
-        if (fields.isEmpty() || !TimeTexts.mixed().areMisorderedBy(planMarking(fields::contains))) return;
+        if (fields.isEmpty()) return;
+        if (!TimeTexts.mixed().areMisorderedBy(planMarking(Set.copyOf(fields)::contains))) return;
         for (SomeTimes each : fields) {
             if (!each.texts().areMisorderedBy(planMarking(each::equals))) continue;
             // The query may compare the field with one that is spelled alike.
@@ -205,7 +207,7 @@ public final class TopicQuery implements AutoCloseable {
     private void checkNaN(List<Operation> plan) throws SQLException {
         tables.forEach(table -> table.withNaNInText().forEach(each -> NaNUses.checkExtracted(each, plan)));
         List<SqlType> fields = tables.stream().flatMap(each -> each.withNaN().stream()).toList();
-        if (fields.isEmpty() || !NaNUses.computes(planMarking(fields::contains))) return;
+        if (fields.isEmpty() || !NaNUses.computes(planMarking(Set.copyOf(fields)::contains))) return;
         for (SqlType each : fields) NaNUses.checkColumn(((SqlType.Real) each).field(), planMarking(each::equals));
     }
 

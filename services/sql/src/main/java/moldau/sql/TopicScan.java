@@ -70,11 +70,8 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
                 worker.reader = new SliceReader(source, worker.maker, left);
                 workers.add(worker);
             }
-            Chunk chunk = worker.maker.chunk;
-            while (!chunk.isFull() && worker.reader.next()) {
-                // The maker adds the record's row to the chunk.
-            }
-            return chunk.moveTo(out);
+            worker.reader.readOn();
+            return worker.maker.chunk.moveTo(out);
         } catch (RuntimeException e) {
             if (failure == null) failure = e;
             throw e;

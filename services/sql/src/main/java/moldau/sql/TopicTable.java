@@ -138,9 +138,7 @@ final class TopicTable implements AutoCloseable {
 
     private TypeSurvey surveyed(List<Slice> run, TypeSurvey part) {
         try (var reader = new SliceReader(source, part, new ArrayDeque<>(run))) {
-            while (reader.next()) {
-                // The survey keeps what it learns.
-            }
+            reader.readOn();
         }
         return part;
     }

@@ -56,13 +56,12 @@ class SliceReaderTest {
             producer.flush();
             var slices = List.of(new Slice(other, 1, 3), new Slice(LOG, 4, 10), new Slice(other, 7, 10));
             try (SliceReader reader = reader(cluster, slices)) {
-                long rows = 0;
-                while (reader.next()) rows++;
-                assertEquals(11, rows);
+                reader.readOn();
+                assertEquals(11, reader.records());
             }
             for (long[] each : new long[][] {{0, 10}, {0, 3}, {15, 20}}) {
                 try (SliceReader reader = reader(cluster, each[0], each[1])) {
-                    String message = assertThrows(Failure.class, reader::next).getMessage();
+                    String message = assertThrows(Failure.class, reader::readOn).getMessage();
                     assertTrue(message.startsWith("offset " + each[0] + " of log-0 was deleted"), message);
                 }
             }
