@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 
 /// The file of texts in which a result is held back until it is known to be complete and right. DuckDB writes it much
 /// quicker than JDBC returns cells, and it takes no memory.
@@ -18,25 +21,28 @@ final class HeldRows implements AutoCloseable {
     private static final byte QUOTE = 2;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final InputStream in;
+    private final Iterator<Path> files;
+    private InputStream in = InputStream.nullInputStream();
     private byte[] buffer = new byte[BUFFER_BYTES];
     /// Where the next cell begins, and where the bytes end.
     private int start;
     private int limit;
 
-    HeldRows(LockedDatabase database) throws IOException {
-        in = Files.newInputStream(file(database));
+    /// @param files as [#write] has returned them
+    HeldRows(List<Path> files) {
+        this.files = files.iterator();
     }
 
-    /// @param texts a query whose columns are `VARCHAR`
-    static void write(LockedDatabase database, String texts) throws SQLException {
-        database.execute("copy (" + texts + ") to " + LockedDatabase.literal(file(database).toString())
-                + " (format csv, header false, use_tmp_file false, new_line '\\n', delimiter '" + (char) SEPARATOR
-                + "', quote '" + (char) QUOTE + "', escape '" + (char) QUOTE + "')");
-    }
-
-    private static Path file(LockedDatabase database) {
-        return database.directory().resolve("result.txt");
+    /// Runs queries, and writes the texts of their cells into one file for each.
+    static List<Path> write(LockedDatabase database, List<String> pages) throws SQLException {
+        var files = new ArrayList<Path>();
+        for (String each : pages) {
+            files.add(database.directory().resolve("result-" + files.size() + ".txt"));
+            database.execute("copy (" + each + ") to " + LockedDatabase.literal(files.getLast().toString())
+                    + " (format csv, header false, use_tmp_file false, new_line '\\n', delimiter '" + (char) SEPARATOR
+                    + "', quote '" + (char) QUOTE + "', escape '" + (char) QUOTE + "')");
+        }
+        return files;
     }
 
     boolean hasRow() throws IOException {
@@ -82,13 +88,18 @@ final class HeldRows implements AutoCloseable {
         if (!fill()) throw new IOException("its temporary file ends within a row");
     }
 
-    /// Keeps the bytes from `start` on, and returns false if the file has no more.
+    /// Keeps the bytes from `start` on, and returns false if the files have no more.
     private boolean fill() throws IOException {
         if (start > 0) System.arraycopy(buffer, start, buffer, 0, limit - start);
         limit -= start;
         start = 0;
         if (limit == buffer.length) buffer = Arrays.copyOf(buffer, Math.multiplyExact(2, limit));
         int count = in.read(buffer, limit, Math.min(BUFFER_BYTES, buffer.length - limit));
+        while (count < 0 && files.hasNext()) {
+            in.close();
+            in = Files.newInputStream(files.next());
+            count = in.read(buffer, limit, Math.min(BUFFER_BYTES, buffer.length - limit));
+        }
         limit += Math.max(0, count);
         return count > 0;
     }

@@ -26,6 +26,7 @@ import org.duckdb.DuckDBDriver;
 final class LockedDatabase implements AutoCloseable {
     private static final Pattern OUT_OF_MEMORY = Pattern.compile("^Out of Memory Error|java\\.lang\\.OutOfMemoryError");
     private static final Pattern TOO_DEEP = Pattern.compile("^(\\w+ Error: )?Max expression depth limit");
+    private static final int ADDED_LEVELS_MAX = 100;
 
     private final QueryMemory memory;
     private final Path directory;
@@ -44,6 +45,8 @@ final class LockedDatabase implements AutoCloseable {
             connection = new DuckDBDriver().connect("jdbc:duckdb:", settings());
             for (String each : List.of("allowed_directories = [" + literal(directory.toString()) + "]",
                     "enable_external_access = false", "TimeZone = 'UTC'",
+                    // DuckDB also counts what it adds to a query, and the statements into which a query is wrapped.
+                    "max_expression_depth = " + (InputLimit.QUERY_DEPTH.max() + ADDED_LEVELS_MAX),
                     // With caching, filters would buffer 2,048 rows of any size, regardless of the memory limit.
                     "enable_caching_operators = false", "lock_configuration = true")) {
                 execute("set " + each);
@@ -114,9 +117,13 @@ final class LockedDatabase implements AutoCloseable {
         connection.rollback();
     }
 
-    /// @throws Failure if this message of DuckDB says that a query is nested too deeply
-    static void checkDepth(String message) {
-        if (TOO_DEEP.matcher(message).find()) throw InputLimit.QUERY_DEPTH.failure("an expression");
+    /// Whether this message of DuckDB says that a query is nested too deeply.
+    static boolean isTooDeep(String message) {
+        return TOO_DEEP.matcher(message).find();
+    }
+
+    static Failure tooDeep() {
+        return InputLimit.QUERY_DEPTH.failure("an expression");
     }
 
     static boolean isOutOfMemory(Exception e) {
@@ -140,7 +147,7 @@ final class LockedDatabase implements AutoCloseable {
         // Replace DuckDB's out-of-memory message, which suggests settings that are locked. It reports a Java
         // OutOfMemoryError only as text.
         if (isOutOfMemory(e)) return memory.exhausted();
-        checkDepth(e.getMessage());
+        if (isTooDeep(e.getMessage())) return tooDeep();
         return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
                 .filter(line -> !line.isBlank()).map(line -> Printable.escape(line.replace("\t", "  ")))
                 .collect(Collectors.joining("\n  ")));

@@ -20,17 +20,12 @@ final class ParquetResult {
     private static final int CELL_BYTES = 16;
     /// A table needs blocks of memory for each scalar field, so a result with more is not stored in one.
     private static final int STORED_FIELDS_MAX = 300;
-    /// It contains a space, so it cannot collide with a topic.
-    private static final String TABLE = "\"the result\"";
     private static final String DECIMAL = "decimal(38, 0)";
     /// The group is a quoted name, which may have that word too.
     private static final Pattern INTERVAL = Pattern.compile("(\"[^\"]*\")|\\bINTERVAL\\b");
 
     private final LockedDatabase database;
     private final List<TopicTable> tables;
-    /// Whether the last run has chosen its row groups by a sample, and whether a run is not to do so any more.
-    private boolean isBySample;
-    private boolean distrustsSample;
 
     ParquetResult(LockedDatabase database, List<TopicTable> tables) {
         this.database = database;
@@ -43,29 +38,21 @@ final class ParquetResult {
 
     /// Writes the rows while the query runs. They are stored first if only they can tell how wide their integers must
     /// be, or how many of them fit a row group.
-    void write(String query) throws SQLException {
+    ///
+    /// @param trustsSample whether the records may be taken to be as large as those of the sample
+    void write(String query, boolean trustsSample) throws SQLException {
         long fields = tables.stream().flatMap(TopicTable::leaves).count();
         Map<String, String> types = database.types(query);
-        isBySample = fields <= STORED_FIELDS_MAX && !distrustsSample && !types.containsValue("HUGEINT")
-                && tables.stream().allMatch(each -> each.sampleBytes() > 0)
-                && groupRows(fields, TopicTable::sampleBytes) >= SAMPLED_GROUP_ROWS_MIN;
-        if (isBySample || fields > STORED_FIELDS_MAX) {
-            write(portable("(" + query + ")", types, false),
-                    isBySample ? groupRows(fields, TopicTable::sampleBytes) : Chunk.ROWS_MAX);
-            return;
+        int sampledRows = groupRows(fields, TopicTable::sampleBytes);
+        if (fields > STORED_FIELDS_MAX) {
+            write(portable("(" + query + ")", types, false), Chunk.ROWS_MAX);
+        } else if (trustsSample && sampledRows >= SAMPLED_GROUP_ROWS_MIN && !types.containsValue("HUGEINT")
+                && tables.stream().allMatch(each -> each.sampleBytes() > 0)) {
+            write(portable("(" + query + ")", types, false), sampledRows);
+        } else {
+            QueryResult.store(database, query);
+            write(portable(QueryResult.TABLE, types, true), groupRows(fields, TopicTable::rowBytes));
         }
-        database.execute("create or replace temporary table " + TABLE + " as " + query);
-        write(portable(TABLE, types, true), groupRows(fields, TopicTable::rowBytes));
-    }
-
-    /// Takes note that a run has lacked memory.
-    ///
-    /// @return whether another one may do with less, because the records may be larger than those of the sample
-    boolean distrustSample() {
-        distrustsSample = true;
-        boolean mayHelp = isBySample;
-        isBySample = false;
-        return mayHelp;
     }
 
     /// A row is taken to have all that is read of a record of each topic.

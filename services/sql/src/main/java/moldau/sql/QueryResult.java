@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,9 @@ import moldau.records.json.PlainJson;
 
 /// The complete result of a [TopicQuery], as rows of texts, as CSV, as JSON Lines or as Parquet.
 public final class QueryResult {
+    /// The name of the table in which a result may be stored. It contains a space, so it cannot collide with a topic.
+    static final String TABLE = "\"the result\"";
+    private static final int PAGE_BYTES = 16 << 20;
     /// The 15 digits that each double holds, and the point.
     private static final int SHORT_NUMBER_CHARS_MAX = 16;
 
@@ -40,7 +44,7 @@ public final class QueryResult {
 
         /// Structs, lists and maps are printed as JSON, which an import reads again.
         String asText() {
-            return type.matches("(?s)(STRUCT|MAP)\\(.*|.*]") ? asJson() : LockedDatabase.identifier(name) + "::varchar";
+            return type.matches("(?s)(STRUCT|MAP)\\(.*|.*]") ? asJson() : LockedDatabase.identifier(name);
         }
 
         /// What makes the value of a cell, as [CsvLine] wants it, of its text.
@@ -67,24 +71,57 @@ public final class QueryResult {
 
     private final LockedDatabase database;
     private final List<Heading> headings;
+    private final List<Path> files;
 
-    private QueryResult(LockedDatabase database, List<Heading> headings) {
+    private QueryResult(LockedDatabase database, List<Heading> headings, List<Path> files) {
         this.database = database;
         this.headings = headings;
+        this.files = files;
     }
 
     /// The result that a [ParquetResult] has written.
     static QueryResult ofParquet(LockedDatabase database) {
-        return new QueryResult(database, List.of());
+        return new QueryResult(database, List.of(), List.of());
     }
 
     /// Runs a query for any other form.
     static QueryResult of(LockedDatabase database, String query, ResultForm form) throws SQLException {
-        List<Heading> headings = database.types(query).entrySet().stream()
-                .map(each -> new Heading(each.getKey(), each.getValue())).toList();
-        HeldRows.write(database, headings.stream().map(form == ResultForm.JSON ? Heading::asJson : Heading::asText)
-                .collect(Collectors.joining(", ", "select ", " " + query)));
-        return new QueryResult(database, headings);
+        List<Heading> headings = headings(database, query);
+        return new QueryResult(database, headings, HeldRows.write(database, List.of(select(headings, form) + query)));
+    }
+
+    /// Stores the rows of a query in [#TABLE].
+    static void store(LockedDatabase database, String query) throws SQLException {
+        database.execute("create or replace temporary table " + TABLE + " as " + query);
+    }
+
+    /// As [#of], for stored rows. DuckDB writes 2,048 rows at once regardless of their size. So large rows are paged by
+    /// `rowid`, unless a column shadows that name.
+    ///
+    /// @param rowBytes about how large the rows are
+    static QueryResult ofStored(LockedDatabase database, long rowBytes, ResultForm form) throws SQLException {
+        List<Heading> headings = headings(database, TABLE);
+        String all = select(headings, form) + "from " + TABLE;
+        long pageRows = Math.max(1, PAGE_BYTES / Math.max(1, rowBytes));
+        var pages = new ArrayList<String>();
+        if (pageRows >= Chunk.ROWS_MAX || headings.stream().anyMatch(each -> each.name.equalsIgnoreCase("rowid"))) {
+            pages.add(all);
+        } else if (database.value("select min(rowid) from " + TABLE) instanceof String first) {
+            long last = Long.parseLong(database.value("select max(rowid) from " + TABLE));
+            for (long from = Long.parseLong(first); from <= last; from += pageRows) {
+                pages.add(all + " where rowid >= " + from + " and rowid < " + (from + pageRows));
+            }
+        }
+        return new QueryResult(database, headings, HeldRows.write(database, pages));
+    }
+
+    private static List<Heading> headings(LockedDatabase database, String query) throws SQLException {
+        return database.types(query).entrySet().stream().map(it -> new Heading(it.getKey(), it.getValue())).toList();
+    }
+
+    private static String select(List<Heading> headings, ResultForm form) {
+        return headings.stream().map(form == ResultForm.JSON ? Heading::asJson : Heading::asText)
+                .collect(Collectors.joining(", ", "select ", " "));
     }
 
     public List<String> names() {
@@ -93,7 +130,7 @@ public final class QueryResult {
 
     /// The rows have the cells of the [ResultForm] for which the query has run.
     public void eachRow(RowTaker taker) throws IOException {
-        try (var rows = new HeldRows(database)) {
+        try (var rows = new HeldRows(files)) {
             while (rows.hasRow()) {
                 var cells = new String[headings.size()];
                 for (int i = 0; i < cells.length; i++) cells[i] = rows.nextCell();

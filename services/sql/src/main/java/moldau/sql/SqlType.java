@@ -77,14 +77,19 @@ sealed interface SqlType {
     }
 
     /// Returns the expression that converts a column from its [#carrier] to this type.
-    ///
-    /// @param isMarked the leaves that get a stand-in, by which [Refusals] finds them in a plan that is never run:
-    ///     `FLOAT` for [Real], and `JSON` for [SomeTimes]
-    default String converted(String column, Predicate<SqlType> isMarked) {
-        if (this instanceof Counted counted) return counted.type.converted(counted.uncounted(column), isMarked);
+    default String converted(String column) {
+        if (this instanceof Counted counted) return counted.type.converted(counted.uncounted(column));
         String carried = !isNested() ? column : "from_json(" + column + ", "
                 + LockedDatabase.literal(PlainJson.write(spelled(each -> each.carrier().name()))) + ")";
-        return carried + "::" + spelled(each -> switch (each) {
+        String name = inSql(_ -> false);
+        return name.equalsIgnoreCase(carrier().name()) ? carried : carried + "::" + name;
+    }
+
+    /// @param isMarked the leaves that get a stand-in, by which [Refusals] finds them in a plan that is never run:
+    ///     `FLOAT` for [Real], and `JSON` for [SomeTimes]
+    default String inSql(Predicate<SqlType> isMarked) {
+        return spelled(each -> switch (each) {
+            case Counted counted -> counted.type.inSql(isMarked);
             case Decimal(int width, int scale) -> "decimal(" + width + ", " + scale + ")";
             case Real _ -> isMarked.test(each) ? "float" : "double";
             case SomeTimes _ -> isMarked.test(each) ? "json" : "varchar";

@@ -3,6 +3,7 @@ package moldau.sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +29,9 @@ record SyntaxTree(Map<?, ?> parts) {
             throw InputLimit.QUERY.failure("the text");
         }
         SyntaxTree all = of(database.value("select json_serialize_sql(" + LockedDatabase.literal(sql) + ")"));
-        LockedDatabase.checkDepth(all.text("error_message"));
+        if (LockedDatabase.isTooDeep(all.text("error_message")) || levels(all.parts) > InputLimit.QUERY_DEPTH.max()) {
+            throw LockedDatabase.tooDeep();
+        }
         if (all.text("error_type").equals("parser")) {
             throw LockedDatabase.failure(Printable.escape(all.text("error_message")))
                     .hint("a name with - or . needs double quotes", "select * from \"web-clicks\"");
@@ -36,6 +39,15 @@ record SyntaxTree(Map<?, ?> parts) {
         List<SyntaxTree> statements = all.list("statements");
         if (statements.size() != 1) throw LockedDatabase.failure("give exactly one SELECT, DESCRIBE or SUMMARIZE");
         return statements.getFirst();
+    }
+
+    /// How many expressions lie within each other.
+    private static int levels(Object part) {
+        Collection<?> inner = part instanceof Map<?, ?> map ? map.values()
+                : part instanceof List<?> list ? list : List.of();
+        int deepest = 0;
+        for (Object each : inner) deepest = Math.max(deepest, levels(each));
+        return part instanceof Map<?, ?> map && map.containsKey("class") ? deepest + 1 : deepest;
     }
 
     static SyntaxTree of(String json) {

@@ -5,12 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.ValueType;
 import moldau.sql.Column.Own;
+import org.duckdb.DuckDBColumnType;
 
 /// The columns that a topic has in one query, by what a [TypeSurvey] has found so far.
 final class TopicColumns {
@@ -19,7 +21,7 @@ final class TopicColumns {
     private final String topic;
     private final ReadOptions options;
     private final Map<String, String> renamed;
-    /// The view's select list, which has all that DuckDB knows of the columns.
+    /// The select list that converts the carriers `c0`, `c1` and so on.
     private final String selected;
 
     TopicColumns(TypeSurvey survey, QueryNames names, ReadOptions options) {
@@ -40,7 +42,7 @@ final class TopicColumns {
             all.add(new Column(NamedRecord.TYPE_FIELD, SqlType.Simple.VARCHAR, NamedRecord.TYPE_FIELD, null));
         }
         renamed = mapping.renamed;
-        selected = selected(_ -> false);
+        selected = named(i -> all.get(i).type().converted("c" + i));
     }
 
     /// Without the name, a deposit and a withdrawal that have the same fields would be the same row.
@@ -56,7 +58,11 @@ final class TopicColumns {
 
     /// Whether a query cannot tell the two apart, and their cells travel alike.
     boolean areLike(TopicColumns other) {
-        return selected.equals(other.selected);
+        return selected.equals(other.selected) && carriers().equals(other.carriers());
+    }
+
+    private List<DuckDBColumnType> carriers() {
+        return all.stream().map(each -> each.type().carrier()).toList();
     }
 
     /// @throws moldau.base.failure.Failure if the query spells a field that has another name in SQL
@@ -69,22 +75,21 @@ final class TopicColumns {
         });
     }
 
-    /// The select list that converts the carriers `c0`, `c1` and so on.
-    ///
-    /// @param isMarked as in [SqlType#converted]
-    String selected(Predicate<SqlType> isMarked) {
-        var list = new StringJoiner(", ");
-        for (int i = 0; i < all.size(); i++) {
-            Column each = all.get(i);
-            list.add(each.type().converted("c" + i, isMarked) + " as " + LockedDatabase.identifier(each.name()));
-        }
-        return list.toString();
+    /// A query that converts the rows of a [TopicScan].
+    String from(String scan) {
+        return "select " + selected + " from " + scan;
     }
 
-    /// A row of carriers that are null.
-    String nulls() {
-        var nulls = new StringJoiner(", ", "(select ", ")");
-        for (int i = 0; i < all.size(); i++) nulls.add("null::" + all.get(i).type().carrier() + " as c" + i);
-        return nulls.toString();
+    /// A query for one row of nulls.
+    ///
+    /// @param isMarked as in [SqlType#inSql]
+    String nulls(Predicate<SqlType> isMarked) {
+        return "select " + named(i -> "null::" + all.get(i).type().inSql(isMarked));
+    }
+
+    private String named(IntFunction<String> values) {
+        return IntStream.range(0, all.size())
+                .mapToObj(i -> values.apply(i) + " as " + LockedDatabase.identifier(all.get(i).name()))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -29,15 +29,15 @@ public final class TopicQuery implements AutoCloseable {
     private final TopicSource source;
     private final String sql;
     private final List<TopicTable> tables = new ArrayList<>();
-    private final ParquetResult parquet;
     private SyntaxTree query;
+    /// Whether a run has lacked memory. Large rows need less if DuckDB stores them before it writes them.
+    private boolean isShortOfMemory;
 
     /// Registers a shutdown hook that deletes DuckDB's temporary files.
     public TopicQuery(TopicSource source, QueryMemory memory, String sql) {
         this.database = new LockedDatabase(memory);
         this.source = source;
         this.sql = sql;
-        this.parquet = new ParquetResult(database, tables);
     }
 
     /// @return the result, which can be read until this query is closed
@@ -82,7 +82,8 @@ public final class TopicQuery implements AutoCloseable {
 
     /// A failure counts only if the query has had the types of all its records.
     private boolean mayPassAgain(Exception failure) throws SQLException {
-        boolean mayNeedLess = LockedDatabase.isOutOfMemory(failure) && parquet.distrustSample();
+        boolean mayNeedLess = LockedDatabase.isOutOfMemory(failure) && !isShortOfMemory;
+        isShortOfMemory |= mayNeedLess;
         if (!mayNeedLess && !isGuessed()) return false;
         boolean hasRun = tables.stream().anyMatch(TopicTable::hasRun);
         database.beginAgain();
@@ -171,9 +172,13 @@ public final class TopicQuery implements AutoCloseable {
     private QueryResult store(ResultForm form) throws SQLException {
         for (TopicTable each : tables) each.createView();
         String rows = "from query(" + LockedDatabase.literal(sql) + ")";
-        if (form != ResultForm.PARQUET) return QueryResult.of(database, rows, form);
-        parquet.write(rows);
-        return QueryResult.ofParquet(database);
+        if (form == ResultForm.PARQUET) {
+            new ParquetResult(database, tables).write(rows, !isShortOfMemory);
+            return QueryResult.ofParquet(database);
+        }
+        if (!isShortOfMemory) return QueryResult.of(database, rows, form);
+        QueryResult.store(database, rows);
+        return QueryResult.ofStored(database, tables.stream().mapToLong(TopicTable::rowBytes).sum(), form);
     }
 
     /// A field may be missing within the bounds, or have only nulls there, which makes it `VARCHAR`. A query must not

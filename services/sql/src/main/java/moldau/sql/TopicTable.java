@@ -163,19 +163,18 @@ final class TopicTable implements AutoCloseable {
         try (var builder = DuckDBFunctions.tableFunction()) {
             builder.withName(function).withProjectionPushdown().withFunction(scan).register(database.connection());
         }
-        createView(LockedDatabase.identifier(function) + "()", _ -> false);
+        createView(columns.from(LockedDatabase.identifier(function) + "()"));
     }
 
     /// Makes it stand for a row of nulls, because DuckDB does not describe a plan that has a function of Java.
     ///
-    /// @param isMarked as in [SqlType#converted]
+    /// @param isMarked as in [SqlType#inSql]
     void createViewForPlan(Predicate<SqlType> isMarked) throws SQLException {
-        createView(columns.nulls(), isMarked);
+        createView(columns.nulls(isMarked));
     }
 
-    private void createView(String rows, Predicate<SqlType> isMarked) throws SQLException {
-        database.execute("create or replace temporary view " + LockedDatabase.identifier(topic) + " as select "
-                + columns.selected(isMarked) + " from " + rows);
+    private void createView(String query) throws SQLException {
+        database.execute("create or replace temporary view " + LockedDatabase.identifier(topic) + " as " + query);
     }
 
     /// The scalar types of the fields that the query can reach, at all levels.

@@ -16,6 +16,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import moldau.base.failure.InputLimit;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.common.serialization.StringSerializer;
@@ -208,6 +209,17 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
         assertTrue(sql("from wide").contains(",q1198,q1199\n"));
         assertEquals("[400]", cells("select " + joined(400, "+", i -> "q" + i) + " as score from wide"));
         assertAnswers("from endless => refused: M-2085\nselect u10000 from endless => [1]");
+    }
+
+    @Test
+    void theLimitsOfAQueryAreNamed() {
+        String longest = "select 1 -- " + "x".repeat(InputLimit.QUERY.max() - "select 1 -- ".length());
+
+        assertEquals("[1000]", cells("select " + joined(1_000, "+", _ -> "1") + " as s"));
+        assertEquals("[1]", cells(longest));
+        assertAnswers("select " + joined(1_001, "+", _ -> "1") + " => refused: the nesting of a query\n"
+                + "select " + joined(50_000, "+", _ -> "1") + " => refused: the nesting of a query\n"
+                + longest + "x => refused: the limit for a query, which is 1 MiB");
     }
 
     @Test

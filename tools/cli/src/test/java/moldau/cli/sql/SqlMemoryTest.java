@@ -89,6 +89,11 @@ class SqlMemoryTest {
             assertEquals(IntStream.range(0, DOCUMENTS).boxed().toList(), lines.filter(it -> it.length() > body.length())
                     .map(each -> Integer.valueOf(each.substring(0, each.indexOf(',')))).sorted().toList());
         }
+        // DuckDB cannot write these rows as they come from the sort.
+        try (Stream<String> lines = Files.lines(query("select id, body from large where id < 400 order by id"))) {
+            assertEquals(IntStream.range(0, 400).boxed().toList(),
+                    lines.skip(1).map(each -> Integer.valueOf(each.substring(0, each.indexOf(',')))).toList());
+        }
     }
 
     @Test
