@@ -15,10 +15,9 @@ import moldau.records.format.TimeValue;
 import moldau.records.format.ValueType;
 import moldau.records.json.FieldSelection;
 import moldau.records.json.MemoryMeter;
-import moldau.records.json.PlainJson;
 
 /// A record whose key and value become trees at most once, however many fields are read. A field is what it means, as
-/// [PlainJson] represents it, except that a time with a schema is a [TimeValue].
+/// `PlainJson` represents it, except that a time with a schema is a [TimeValue].
 public final class RecordFields {
     private static final Object UNPARSED = new Object();
     private static final int PATH_CHARS_MAX = 200;
