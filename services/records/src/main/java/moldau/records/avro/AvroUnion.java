@@ -14,6 +14,8 @@ final class AvroUnion {
     /// Events differ in their own fields, in an enum, or in the fields of a payload. Deeper indexes would let the
     /// values of a recursive type fill the memory.
     private static final int LEVELS = 3;
+    /// A number with at most this many digits comes back from a double.
+    private static final int EXACT_DIGITS = 15;
 
     private final Schema schema;
     private final AvroNode[] branches;
@@ -131,6 +133,9 @@ final class AvroUnion {
 
     /// Whether a float or a double would round this number.
     static boolean rounds(AvroNode branch, BigDecimal number) {
+        // Printing a double is slow, and most numbers are short.
+        boolean isShort = number.precision() <= EXACT_DIGITS && Math.abs(number.scale()) <= EXACT_DIGITS;
+        if (isShort && branch.type == Schema.Type.DOUBLE) return false;
         Number near = switch (branch.type) {
             case FLOAT -> Float.valueOf(number.floatValue());
             case DOUBLE -> Double.valueOf(number.doubleValue());
