@@ -245,6 +245,10 @@ final class CsvColumn {
         return declared.isRequired() && declared.isNullable();
     }
 
+    boolean mayParseJson() {
+        return isOpen || kind == Kind.STRUCTURE;
+    }
+
     /// Whether the cell is a number that JSON can have as it stands, so that it need not be parsed and printed.
     boolean isJsonNumber(CsvCell cell) {
         return kind == Kind.NUMBER && declaredKind == Kind.ANY && notation.keepsSpelling(cell);

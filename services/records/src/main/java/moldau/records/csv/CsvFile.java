@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
 import moldau.base.failure.Failure;
+import moldau.base.failure.InputLimit;
 import moldau.client.Event;
 import moldau.records.csv.CsvColumn.Kind;
 import moldau.records.format.FieldType;
@@ -386,12 +387,24 @@ public final class CsvFile {
     private Map<String, Object> asMap(CsvRow row) {
         Named named = named(row);
         Map<String, Object> fields = LinkedHashMap.newLinkedHashMap(fieldIndexes.length);
+        if (row.chars() > InputLimit.JSON_VALUE.max()) refuseLargeTrees(row);
         for (int i : fieldIndexes) {
             Object value = field(row, i, named);
             if (value instanceof CsvCell text) fields.put(columns[i].name, text.toString());
             else if (value != null || keepsNull(row, i, named)) fields.put(columns[i].name, value);
         }
         return fields;
+    }
+
+    /// A serializer holds the trees of all lists and objects of a row at once.
+    private void refuseLargeTrees(CsvRow row) {
+        long chars = 0;
+        for (int i : fieldIndexes) {
+            CsvCell cell = row.cell(i).strip();
+            boolean mayBeTree = isExport || columns[i].mayParseJson();
+            if (mayBeTree && (cell.startsWith('{') || cell.startsWith('['))) chars += cell.length();
+        }
+        if (chars > InputLimit.JSON_VALUE.max()) throw InputLimit.JSON_VALUE.failure("the JSON in line " + row.line());
     }
 
     /// A field that is left out gets the schema's default.

@@ -42,6 +42,13 @@ final class CsvRow {
         return Arrays.stream(cells).map(CsvCell::toString).toList();
     }
 
+    /// The length of all cells together.
+    long chars() {
+        long chars = 0;
+        for (CsvCell each : cells) chars += each.length();
+        return chars;
+    }
+
     /// How many cells are not empty.
     int filled() {
         return (int) Arrays.stream(cells).filter(each -> !each.isBlank()).count();
