@@ -34,7 +34,7 @@ final class CsvRows implements Closeable {
         cells = new Cells(text, isStrict, keepsReturns);
         reader = text.open(CsvReader.builder().fieldSeparator(separator).maxBufferSize(BUFFER_CHARS_MAX)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE).missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .trimWhitespacesAroundQuotes(separator > ' ' && isStrict)
+                .trimWhitespacesAroundQuotes(separator > ' ' && isStrict && text.needsRelaxedParser())
                 .allowExtraCharsAfterClosingQuote(!isStrict).allowUnclosedQuote(!isStrict), cells);
         rows = reader.iterator();
     }

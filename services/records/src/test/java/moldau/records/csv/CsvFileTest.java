@@ -103,6 +103,17 @@ class CsvFileTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16"})
+    void spacesAroundQuotesAndAReturnWithinThemAreReadWhereverTheyAre(String charset) throws IOException {
+        String start = "a,b\n" + "x,y\n".repeat(20_000);
+
+        for (String row : List.of("x, \"y\"\n", "x,\"y\"\t\n", "\"x\" ,y")) {
+            assertEquals("{\"a\":\"x\",\"b\":\"y\"}", read((start + row).getBytes(charset)).getLast());
+        }
+        assertEquals(20_002, read((start + "x,\"y\r\"\nx,y\n").getBytes(charset)).size());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
     void aByteOrderMarkNamesTheEncoding(String charset) throws IOException {
         assertEquals(RECORDS, read(("\ufeff" + CLEAN).getBytes(charset)));
