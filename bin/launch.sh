@@ -250,7 +250,12 @@ launch() {
   # A node that restarts may have a new address. Java would remember the old one for 30 seconds, and a missing one for 10.
   [ "${MOLDAU_ROLE:-}" != server ] || args+=(-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1)
   # Web analytics keeps its state stores on the heap.
-  case ${1:-} in analytics) jvm_options 2g ;; sql | table) sql_options "$@" ;; *) jvm_options ;; esac
+  case ${1:-} in
+    analytics) jvm_options 2g ;;
+    console) jvm_options 256m elastic ;;
+    sql | table) sql_options "$@" ;;
+    *) jvm_options ;;
+  esac
   find_cache "${1:-}"
   find_letters
   # The JVM refuses the cache beside the options of class data sharing. By default it would also move the cache to a

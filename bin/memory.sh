@@ -80,6 +80,22 @@ between() { # VARIABLE VALUE MIN MAX
   printf -v "$1" %d $(($2 < $3 ? $3 : $2 > $4 ? $4 : $2))
 }
 
+# For a process that runs for long: its memory starts small and grows with the load, so it is small on any machine while
+# it is idle. After a burst it asks for a collection (SpareHeap), which shrinks the heap again.
+elastic_options() { # HEAP_MB
+  [[ $GIVEN =~ -Xms|-XX:(Initial|Min)HeapSize|-XX:InitialRAMPercentage|-Xmn|-XX:NewSize ]] || (($1 < 32)) || args+=(-Xms32m)
+  # The serial collector lets garbage fill its old generation up to the largest heap. With survivor spaces of the usual
+  # size, one response of a fetch would not fit them, and each would end there.
+  [[ $GIVEN == *SurvivorRatio* ]] || COLLECTOR+=(-XX:SurvivorRatio=3)
+  # By default it would keep more than three times what is in use.
+  [[ $GIVEN == *HeapFreeRatio* ]] || COLLECTOR+=(-XX:MaxHeapFreeRatio=50)
+  # The serial collector would need four such collections, and G1 would stop the process for one.
+  [[ $GIVEN == *ShrinkHeapInSteps* ]] || args+=(-XX:-ShrinkHeapInSteps)
+  [[ $GIVEN == *ExplicitGCInvokesConcurrent* ]] || args+=(-XX:+ExplicitGCInvokesConcurrent)
+  # glibc keeps what the compiler has freed, some 8 MB, until it is asked for it. Elsewhere this does nothing.
+  [[ $GIVEN == *TrimNativeHeapInterval* ]] || args+=(-XX:TrimNativeHeapInterval=10000 -Xlog:trimnative=off)
+}
+
 # Records live in direct buffers and in the page cache. So a large machine gives the heap a quarter of its memory and
 # the buffers an eighth, and a small one divides what the JVM's code, classes and threads leave.
 node_options() {
@@ -97,16 +113,13 @@ node_options() {
   else
     args+=("-Xmx${heap}m")
   fi
-  # The heap starts small and grows with the load, so an idle node is small on any machine.
-  [[ $GIVEN =~ -Xms|-XX:(Initial|Min)HeapSize|-XX:InitialRAMPercentage|-Xmn|-XX:NewSize ]] || ((heap < 32)) || args+=(-Xms32m)
+  elastic_options "$heap"
   between direct $((MEMORY_MB / 8)) 512 4096
   between least $((MEMORY_MB / 16)) 32 "$direct"
   between direct $(((spare - heap) * 2 / 3)) "$least" "$direct"
   [[ $GIVEN == *-XX:MaxDirectMemorySize=* ]] || args+=("-XX:MaxDirectMemorySize=${direct}m")
   # The JDK would keep a direct copy of the largest heap buffer that each thread has ever written.
   args+=(-Djdk.nio.maxCachedBufferSize=262144)
-  # glibc keeps what the compiler has freed, some 8 MB, until it is asked for it. Elsewhere this does nothing.
-  args+=(-XX:TrimNativeHeapInterval=10000 -Xlog:trimnative=off)
   ((MEMORY_MB >= 1024)) || small_node_options
   # glibc allows eight pools per core, and trimming leaves the free end of a thread's pool. Worker threads come and go,
   # so a node would slowly fill one pool after another.
@@ -125,7 +138,7 @@ small_node_options() {
 }
 
 # Adds the JVM's options to `args`, and sets GIVEN to all that the user has set, in whichever variable.
-jvm_options() { # [HEAP]: of a process that is no node, unless the user sets it
+jvm_options() { # [HEAP [elastic]]: of a process that is no node, unless the user sets it
   local name passed=
   # An option may hold a `*`, as -Xlog:gc* does, which must not match the names of files.
   set -f
@@ -143,6 +156,7 @@ jvm_options() { # [HEAP]: of a process that is no node, unless the user sets it
     node_options
   elif [[ ! $GIVEN =~ -Xm[xsn]|HeapSize=|RAMPercentage= ]]; then
     args+=("-Xmx${1:-256m}")
+    [ "${2:-}" != elastic ] || elastic_options "${1%m}"
   fi
   # The JVM refuses two collectors. A file of options may name one too.
   [[ $GIVEN =~ -XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC|-XX:(VMOptionsFile|Flags)=|\ @ ]] \

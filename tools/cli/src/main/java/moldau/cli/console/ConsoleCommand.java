@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.os.SpareHeap;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.cli.local.ShownSecret;
@@ -19,6 +20,7 @@ import moldau.console.Console;
 import moldau.console.StandaloneConsole;
 import moldau.console.StandaloneConsole.Mode;
 import moldau.http.CallerClients;
+import moldau.http.ServiceContext;
 import moldau.records.subject.SubjectNames;
 
 /// `moldau console`: serves the web console for the command's cluster until it is stopped.
@@ -59,7 +61,8 @@ public final class ConsoleCommand {
             clients.knock();
             RegistryOption.remote(terminal, given, cluster)
                     .ifPresent(registry -> clients.withRegistry(() -> registry).schemas().level(SubjectNames.ALL));
-            try (var console = new StandaloneConsole(clients, setup); Stopping stopping = Stopping.onSignal()) {
+            try (var console = new StandaloneConsole(clients, setup); Stopping stopping = Stopping.onSignal();
+                    var _ = SpareHeap.watch(ServiceContext.standalone().guard("spare heap"))) {
                 terminal.out().println("The console for " + cluster.address() + " is at " + link(terminal, console));
                 terminal.out().println((setup.mode() == Mode.READ_ONLY ? "It is read-only."
                         : "It acts with your permissions.") + " Ctrl-C stops it.");

@@ -12,7 +12,9 @@ import moldau.base.failure.Failure;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.NetworkFault;
 import moldau.base.os.CodecDirectory;
+import moldau.base.os.JobGuard;
 import moldau.base.os.LibraryWorld;
+import moldau.base.os.SpareHeap;
 import moldau.broker.Node;
 import moldau.broker.NodeRefused;
 import moldau.broker.config.EnvironmentSettings;
@@ -66,7 +68,9 @@ public final class ServerStart {
             terminal.out().print(given.grammar().help());
             return Exit.OK;
         }
-        RuntimeException why = launch(terminal, given).node().broken().join();
+        var node = launch(terminal, given).node();
+        SpareHeap.watch(new JobGuard("spare heap", node.containment()));
+        RuntimeException why = node.broken().join();
         if (why instanceof OriginalRunning original) throw explained(original);
         throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node failed: " + why.getMessage());
     }
