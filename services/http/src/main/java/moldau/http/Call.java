@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import moldau.base.failure.InputLimit;
 import moldau.client.Refused;
 import moldau.records.json.PlainJson;
 import moldau.wire.Errors;
@@ -44,12 +45,13 @@ public final class Call {
     }
 
     /// Larger requests are refused.
-    public static final int BODY_BYTES_MAX = 1 << 20;
+    public static final int BODY_BYTES_MAX = InputLimit.HTTP_BODY.max();
     /// The memory charged per byte of a request body, which is held in a growing buffer, as an array and as text.
     private static final int BODY_COPIES = 4;
     /// Bodies are written in pieces of this size, because the JDK copies a whole write into native memory, however
     /// little the socket accepts.
-    private static final int PIECE_BYTES = 16 << 10;
+    public static final int PIECE_BYTES = 64 << 10;
+    private static final int READ_BYTES = 16 << 10;
     private static final int DROP_BYTES = 2 << 10;
     private static final Duration DROP_TIME_MAX = Duration.ofSeconds(10);
     private static final String BEARER = "Bearer ";
@@ -339,7 +341,7 @@ public final class Call {
 
     /// The body as it arrives. The caller must limit what it keeps.
     public InputStream input() {
-        return Content.Source.asInputStream(request);
+        return new ArrivingBody(request);
     }
 
     /// Reads the whole request body, up to [#BODY_BYTES_MAX]. Memory is reserved as the body arrives, and then for
@@ -347,7 +349,7 @@ public final class Call {
     public byte[] body() throws IOException {
         if (request.getLength() > BODY_BYTES_MAX) throw tooLarge();
         var body = new ByteArrayOutputStream();
-        byte[] piece = new byte[length() < 0 ? PIECE_BYTES : Math.clamp(length(), 1, PIECE_BYTES)];
+        byte[] piece = new byte[length() < 0 ? READ_BYTES : Math.clamp(length(), 1, READ_BYTES)];
         InputStream in = input();
         for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
             if (body.size() + count > BODY_BYTES_MAX) throw tooLarge();
@@ -373,7 +375,7 @@ public final class Call {
     }
 
     private static Refusal tooLarge() {
-        return new Refusal(413, "the request body is larger than " + BODY_BYTES_MAX + " bytes");
+        return new Refusal(413, InputLimit.HTTP_BODY.refusal("the body"));
     }
 
     public void json(Body body) throws IOException {
@@ -385,10 +387,16 @@ public final class Call {
         json(200, type, body);
     }
 
-    /// If the body fails, nothing is closed, because closing would complete the JSON and the response.
     public void json(int status, String type, Body body) throws IOException {
+        json(status, type, 0, body);
+    }
+
+    /// If the body fails, nothing is closed, because closing would complete the JSON and the response.
+    ///
+    /// @param gatheredBytes so much of the body may wait for one write; the caller has reserved that memory
+    public void json(int status, String type, int gatheredBytes, Body body) throws IOException {
         head(status, type).put(HttpHeader.CACHE_CONTROL, "no-store");
-        var out = new JsonBodyStream(response);
+        var out = new JsonBodyStream(response, Math.min(gatheredBytes, PIECE_BYTES));
         JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out);
         body.write(json);
         // Closing also completes what the body has left open, which may take a write of its own.

@@ -29,6 +29,7 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,12 +42,15 @@ public final class HttpListener implements AutoCloseable {
     /// A token with many groups, or the cookies that hold it, must fit.
     private static final int HEADER_BYTES_MAX = 16 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
+    private static final int INPUT_BYTES_MAX = 64 << 10;
     /// The most memory that the buffer pool retains for reuse.
     private static final int SPARE_BYTES_MAX = 512 << 10;
     /// The estimated memory of an idle connection.
     private static final int CONNECTION_BYTES = 4 << 10;
     private static final int TLS_CONNECTION_BYTES = 32 << 10;
     private static final int CALLS_AT_ONCE = 1_000;
+    /// One selects, and the others open and close connections.
+    private static final int OWN_THREADS_MAX = 4;
     /// The Content-Security-Policy forbids resources of other origins, inline scripts and styles, and embedding in
     /// frames.
     private static final String CONTENT_POLICY = "default-src 'none'; script-src 'self'; "
@@ -126,10 +130,21 @@ public final class HttpListener implements AutoCloseable {
         return HexFormat.of().formatHex(bytes);
     }
 
+    /// Requests run on virtual threads. The selector has a thread of its own, because as a virtual thread it would be
+    /// woken by way of the JDK's poller, and be replaced for each request.
+    private static QueuedThreadPool threads() {
+        var calls = new VirtualThreadPool(CALLS_AT_ONCE);
+        calls.setName("http");
+        var pool = new QueuedThreadPool(OWN_THREADS_MAX, 1);
+        pool.setName("http-selector");
+        pool.setReservedThreads(0);
+        pool.setVirtualThreadsExecutor(calls);
+        pool.addBean(calls, true);
+        return pool;
+    }
+
     private static Server server(Place place, int port, Handler handler) {
-        var pool = new VirtualThreadPool(CALLS_AT_ONCE);
-        pool.setName("http");
-        var server = new Server(pool, null,
+        var server = new Server(threads(), null,
                 new ArrayByteBufferPool(0, -1, -1, Integer.MAX_VALUE, SPARE_BYTES_MAX, SPARE_BYTES_MAX));
         var configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
@@ -148,6 +163,9 @@ public final class HttpListener implements AutoCloseable {
                         UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
                         UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS)));
         var http = new HttpConnectionFactory(configuration);
+        // A connection holds this buffer only while it has unread bytes. With a larger one, a body takes fewer reads.
+        http.setInputBufferSize(Math.clamp(place.context.memory().totalBytes() / 4 / CALLS_AT_ONCE,
+                http.getInputBufferSize(), INPUT_BYTES_MAX));
         if (place.tls != null) {
             // Turn off the SNI host check, since there is only one certificate.
             configuration.addCustomizer(new SecureRequestCustomizer(false));

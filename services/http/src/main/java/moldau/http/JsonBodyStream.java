@@ -10,11 +10,14 @@ import org.eclipse.jetty.server.Response;
 /// the response, so a body that fits that buffer leaves in one write, with its length.
 final class JsonBodyStream extends OutputStream {
     private final Response response;
+    private final ByteBuffer gathered;
     private boolean isNextLast;
     private boolean hasEnded;
 
-    JsonBodyStream(Response response) {
+    /// @param gatheredBytes the size of a further buffer, in which several pieces wait for one write; may be 0
+    JsonBodyStream(Response response, int gatheredBytes) {
         this.response = response;
+        this.gathered = ByteBuffer.allocate(gatheredBytes);
     }
 
     /// Says that the generator is complete and about to be closed, which writes at most once more.
@@ -31,7 +34,18 @@ final class JsonBodyStream extends OutputStream {
     public void write(byte[] bytes, int from, int count) throws IOException {
         assert !hasEnded : "a write behind the end of a response";
         hasEnded = isNextLast;
-        Content.Sink.write(response, hasEnded, ByteBuffer.wrap(bytes, from, count));
+        if (count > gathered.remaining() && gathered.position() > 0) sendGathered(false);
+        if (count > gathered.remaining()) {
+            Content.Sink.write(response, hasEnded, ByteBuffer.wrap(bytes, from, count));
+            return;
+        }
+        gathered.put(bytes, from, count);
+        if (hasEnded) sendGathered(true);
+    }
+
+    private void sendGathered(boolean isLast) throws IOException {
+        Content.Sink.write(response, isLast, gathered.flip());
+        gathered.clear();
     }
 
     @Override

@@ -79,6 +79,10 @@ public final class RecordMemory implements AutoCloseable {
         settle();
     }
 
+    long heldBytes() {
+        return charge.held();
+    }
+
     /// Releases the memory of the current record and of the decompression buffers.
     public void release() {
         windowBytes = 0;

@@ -23,7 +23,8 @@ public final class RecordReader implements AutoCloseable {
     /// size.
     public static final int CONSUMER_BYTES = (192 << 10) + RecordMemory.PREPAID_BYTES;
 
-    private static final Map<String, String> SETTINGS = Map.of("fetch.max.bytes", "1048576",
+    private static final int FETCH_BYTES = 1 << 20;
+    private static final Map<String, String> SETTINGS = Map.of("fetch.max.bytes", "" + FETCH_BYTES,
             "max.partition.fetch.bytes", "524288", "max.poll.records", "64", "enable.auto.commit", "false",
             "allow.auto.create.topics", "false");
     private static final Duration STARVING_MAX = Duration.ofSeconds(5);
@@ -43,12 +44,22 @@ public final class RecordReader implements AutoCloseable {
     /// How much is known of a record.
     public enum Content { WHOLE, PASSED_OVER, IN_LARGE_BATCH }
 
+    /// Ends a poll in front of a record that its taker does not want yet. The consumer keeps that record.
+    private static final class Enough extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Enough() {
+            super(null, null, false, false);
+        }
+    }
+
     private final Charge own;
     private final Charge fetched;
     private final FetchClaims claims;
     private final RecordMemory memory;
     private final PlainConsumer consumer;
     private boolean needsContent = true;
+    private boolean hasEnough;
     /// When the consumer was last able to reserve memory for a fetch response.
     private long fedNanos = System.nanoTime();
 
@@ -90,11 +101,32 @@ public final class RecordReader implements AutoCloseable {
     /// @return how many records there were
     /// @throws Refusal if others hold the memory for long
     public int poll(Duration timeout, java.util.function.Consumer<Read> taker) {
-        int count = consumer.poll(timeout, (_, each) -> taker.accept((Read) each));
+        int count = pollConsumer(timeout, taker);
         if (count > 0 || !claims.isStarved()) fedNanos = System.nanoTime();
         if (System.nanoTime() - fedNanos <= STARVING_MAX.toNanos()) return count;
         fedNanos = System.nanoTime();
         throw ServiceMemory.busy();
+    }
+
+    private int pollConsumer(Duration timeout, java.util.function.Consumer<Read> taker) {
+        while (true) {
+            hasEnough = false;
+            try {
+                return consumer.poll(timeout, (_, each) -> taker.accept((Read) each));
+            } catch (Enough _) {
+                // The consumer reports why an earlier poll has ended, before it goes on with that record.
+            }
+        }
+    }
+
+    /// For the taker of a [#poll]: ends it after the present record. Only [Content#IN_LARGE_BATCH] may still follow.
+    public void endPoll() {
+        hasEnough = true;
+    }
+
+    /// The memory that it takes while nobody polls, with the response to a fetch that may be under way.
+    public long idleBytes() {
+        return own.held() + Math.max(fetched.held(), FETCH_BYTES + FETCH_BYTES / 8) + memory.heldBytes();
     }
 
     /// Returns the next record. The consumer must have `max.poll.records=1`.
@@ -139,6 +171,7 @@ public final class RecordReader implements AutoCloseable {
 
         @Override
         public boolean admits(Records before, int recordBytes) {
+            if (hasEnough) throw new Enough();
             return memory.admits(before, needsContent ? recordBytes : 0) && needsContent;
         }
 

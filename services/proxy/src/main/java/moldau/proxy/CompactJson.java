@@ -2,6 +2,8 @@ package moldau.proxy;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -15,6 +17,8 @@ final class CompactJson {
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
             .disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES).build();
+    private static final byte[] TINY = "0.000".getBytes(StandardCharsets.US_ASCII);
+    private static final int WHOLE_DIGITS_MAX = 7;
 
     private CompactJson() {}
 
@@ -34,18 +38,45 @@ final class CompactJson {
     /// Returns whether the value is certainly in its canonical form. Most values are, and need not be parsed again.
     private static boolean isCompact(JsonSlice value) {
         byte[] json = value.body();
-        for (int i = value.from(); i < value.to(); i++) {
-            byte each = json[i];
-            if (each == '"') {
-                i = JsonBounds.endOfPlainText(json, i + 1);
-                if (json[i] != '"') return false;
-                continue;
+        var scanner = new JsonScanner(json);
+        for (int at = value.from(); at < value.to(); ) {
+            byte first = json[at];
+            if (first == '"') {
+                int end = scanner.endOfPlainText(at + 1);
+                if (json[end] != '"' || hasFourByteCharacter(json, at, end)) return false;
+                at = end + 1;
+            } else if (first == '-' || JsonScanner.isDigit(first)) {
+                int end = scanner.endOfValue(at);
+                if (!isCompactNumber(json, at, end)) return false;
+                at = end;
+            } else if (first <= ' ') {
+                return false;
+            } else {
+                at++;
             }
-            byte before = i == value.from() ? 0 : json[i - 1];
-            boolean isExponent = (each == 'e' || each == 'E') && before >= '0' && before <= '9';
-            if (each <= ' ' || each == '.' || isExponent || each == '0' && before == '-') return false;
         }
         return true;
+    }
+
+    /// The canonical form has two escapes for such a character.
+    private static boolean hasFourByteCharacter(byte[] json, int from, int to) {
+        for (int at = from; at < to; at++) if ((json[at] & 0xf0) == 0xf0) return true;
+        return false;
+    }
+
+    /// Java prints a double from 0.001 to below 10,000,000 without an exponent, and with no needless zero. So
+    /// [#fraction] returns such a text unchanged, whether or not a double can hold it.
+    private static boolean isCompactNumber(byte[] json, int from, int to) {
+        int start = json[from] == '-' ? from + 1 : from;
+        int point = -1;
+        for (int at = start; at < to; at++) {
+            if (json[at] == '.') point = at;
+            else if (!JsonScanner.isDigit(json[at])) return false;
+        }
+        if (point < 0) return start == from || json[start] != '0';
+        boolean hasNeedlessZero = json[to - 1] == '0' && to - point > 2;
+        boolean isTiny = Arrays.equals(json, start, Math.min(to, start + TINY.length), TINY, 0, TINY.length);
+        return !hasNeedlessZero && !isTiny && point - start <= WHOLE_DIGITS_MAX;
     }
 
     /// Formats a decimal as Java prints a double, but keeps the original text if that would lose precision.

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
@@ -128,19 +129,19 @@ final class ConsumerInstance {
         isSubscribed = false;
     }
 
-    /// Reads the next record. A cluster with the features of Kafka 3.9 refuses the consumer group protocol, and so does
-    /// a group of classic members that cannot be converted. That shows only when the member joins.
-    private Read next(ProxyCall call, Duration wait) {
+    /// Reads the next records. A cluster with the features of Kafka 3.9 refuses the consumer group protocol, and so
+    /// does a group of classic members that cannot be converted. That shows only when the member joins.
+    private int poll(ProxyCall call, Duration wait, Consumer<Read> taker) {
         if (isClassic && pattern != null && System.nanoTime() - matchedNanos > MATCH_NANOS) {
             subscribeMatching(call, pattern);
         }
         try {
-            return call.http().withPresentToken(() -> reader.next(wait));
+            return call.http().withPresentToken(() -> reader.poll(wait, taker));
         } catch (Refused e) {
             boolean isOfProtocol = e.code() == Errors.UNSUPPORTED_VERSION || e.code() == Errors.GROUP_ID_NOT_FOUND;
             if (!isOfProtocol || !isSubscribed || isClassic || !mayFallBack) throw e;
             becomeClassic(call);
-            return reader.next(wait);
+            return reader.poll(wait, taker);
         }
     }
 
@@ -198,22 +199,60 @@ final class ConsumerInstance {
     private void collect(ProxyCall call, ResponsePage page, Map<TopicPartition, Long> firsts) {
         long wanted = call.http().number("max_bytes", -1, -1, Long.MAX_VALUE);
         long bytesMax = wanted <= 0 ? ResponsePage.BYTES_MAX : Math.min(wanted, ResponsePage.BYTES_MAX);
-        var json = new RecordJson(call, format, JsonSpelling.STANDARD, bytes -> reader.need(bytes));
-        for (Duration wait = call.timeout(timeoutMs); page.bytes() < bytesMax; wait = Duration.ZERO) {
-            Read read = next(call, wait);
-            if (read == null) return;
+        var filling = new Filling(new RecordJson(call, format, JsonSpelling.STANDARD, bytes -> reader.need(bytes)),
+                page, bytesMax, firsts);
+        try {
+            Duration wait = call.timeout(timeoutMs);
+            while (!filling.isFull && poll(call, wait, filling) > 0) wait = Duration.ZERO;
+        } finally {
+            filling.leftOut.forEach(this::goBack);
+        }
+        RuntimeException failure = filling.failure;
+        boolean isOfRecord =
+                failure instanceof ProxyError || failure instanceof Refusal || failure instanceof RecordTooLarge;
+        // The records before a failing one are returned first. The next request then gets the error.
+        if (failure != null && (page.isEmpty() || !isOfRecord)) throw failure;
+    }
+
+    /// Puts records into a page, until that is full or a record fails.
+    private final class Filling implements Consumer<Read> {
+        private final RecordJson json;
+        private final ResponsePage page;
+        private final long bytesMax;
+        private final Map<TopicPartition, Long> firsts;
+        /// The first offset of each partition that was handed out and is not in the page.
+        private final Map<TopicPartition, Long> leftOut = new HashMap<>();
+        private boolean isFull;
+        private RuntimeException failure;
+
+        Filling(RecordJson json, ResponsePage page, long bytesMax, Map<TopicPartition, Long> firsts) {
+            this.json = json;
+            this.page = page;
+            this.bytesMax = bytesMax;
+            this.firsts = firsts;
+        }
+
+        @Override
+        public void accept(Read read) {
             Received record = read.record();
             var partition = new TopicPartition(record.topic(), record.partition());
             firsts.putIfAbsent(partition, record.offset());
-            byte[] written = null;
+            byte[] written = isFull ? null : written(read);
+            boolean fits = written != null && (page.isEmpty() || page.bytes() + written.length <= bytesMax)
+                    && page.add(written);
+            if (!fits) leftOut.putIfAbsent(partition, record.offset());
+            // Going back discards what was fetched, so the page also ends if a record like this one would not fit.
+            isFull = !fits || page.bytes() + written.length > bytesMax;
+            if (isFull) reader.endPoll();
+        }
+
+        /// Returns null if the record fails. It must not throw, because the consumer is in the middle of a poll.
+        private byte[] written(Read read) {
             try {
-                written = json.of(read.whole(), 0);
-            } catch (ProxyError | Refusal | RecordTooLarge e) {
-                if (page.isEmpty()) throw e;
-            }
-            if (written == null || !page.isEmpty() && page.bytes() + written.length > bytesMax || !page.add(written)) {
-                goBack(partition, record.offset());
-                return;
+                return json.of(read.whole(), 0);
+            } catch (RuntimeException e) {
+                failure = e;
+                return null;
             }
         }
     }

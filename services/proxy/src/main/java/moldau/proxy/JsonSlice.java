@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
@@ -14,18 +15,18 @@ import moldau.records.format.TimeText;
 import moldau.records.json.PlainJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /// One valid JSON value inside a body. No tree is built, because a tree can be forty times as large as its text, and
-/// because a record must keep its numbers exactly as they were written. A parser validates the body once, in
-/// [#eachLine], and [JsonBounds] finds the parts of a value afterwards.
+/// because a record must keep its numbers exactly as they were written. [JsonScanner] validates the body in
+/// [#eachLine], and finds the parts of a value afterwards.
 record JsonSlice(byte[] body, int from, int to) {
     static final JsonSlice NULL = new JsonSlice("null".getBytes(StandardCharsets.UTF_8), 0, 4);
 
     private static final JsonFactory JSON = new JsonFactory();
     private static final int FIELDS_MAX = 100;
+    private static final String NO_VALUE = "it does not begin with a JSON value";
 
     /// The fields of an object in a request. A field that is null counts as missing.
     record Members(Map<String, JsonSlice> all) {
@@ -80,8 +81,9 @@ record JsonSlice(byte[] body, int from, int to) {
 
         /// Rejects all fields but these, so that a misspelled or unsupported field is not silently ignored.
         Members only(String... known) {
+            List<String> names = Arrays.asList(known);
             for (String each : all.keySet()) {
-                if (Arrays.asList(known).contains(each)) continue;
+                if (names.contains(each)) continue;
                 throw new ProxyError(ProxyError.INVALID, "the field " + Printable.of(each) + " is not known here; the"
                         + " fields are " + String.join(", ", known));
             }
@@ -96,32 +98,41 @@ record JsonSlice(byte[] body, int from, int to) {
 
     /// Passes on each value of a body in UTF-8 with the number of its first line. Each must begin on a new line.
     static void eachLine(byte[] body, ObjIntConsumer<JsonSlice> taker) {
-        // The parser would take a zero byte at the start for a sign of another encoding.
-        for (int i = 0; i < Math.min(4, body.length); i++) {
-            if (body[i] == 0 || i == 0 && body[i] < 0) throw malformed(1, "it does not begin with a JSON value");
-        }
-        var whole = new JsonSlice(body, 0, body.length);
-        int line = 0;
-        try (JsonParser parser = whole.parser()) {
-            for (int lastEnd = -1; parser.nextToken() != null; line = 0) {
-                line = parser.currentTokenLocation().getLineNr();
-                JsonSlice value = whole.current(parser);
-                if (lastEnd >= 0 && !hasLineBreak(body, lastEnd, value.from)) {
-                    throw malformed(line, "a second value begins on the same line (curl needs --data-binary)");
-                }
-                lastEnd = value.to;
-                taker.accept(value, line);
+        var scanner = new JsonScanner(body);
+        int lastLine = 0;
+        for (int start = scanner.endOfSpace(0); start < body.length; ) {
+            int line = scanner.line();
+            int end = scanner.endOfValue(start);
+            if (end == JsonScanner.REFUSED) throw refusal(scanner, new JsonSlice(body, start, body.length), line);
+            if (line == lastLine) {
+                throw malformed(line, "a second value begins on the same line (curl needs --data-binary)");
             }
-        } catch (JacksonException e) {
-            int found = e.getLocation() == null ? line : e.getLocation().getLineNr();
-            String why = PlainJson.reason(e);
-            throw malformed(line > 0 ? line : found, why + (found > line && line > 0 ? " in line " + found : ""));
+            lastLine = scanner.line();
+            taker.accept(new JsonSlice(body, start, end), line);
+            start = scanner.endOfSpace(end);
         }
     }
 
-    private static boolean hasLineBreak(byte[] body, int from, int to) {
-        for (int i = from; i < to; i++) if (body[i] == '\n' || body[i] == '\r') return true;
-        return false;
+    /// The scanner has no words for a mistake, so Jackson reads the value again.
+    private static ProxyError refusal(JsonScanner scanner, JsonSlice rest, int line) {
+        if (scanner.exceeded() != null) {
+            return new ProxyError(ProxyError.BAD_REQUEST, scanner.exceeded().refusal("line " + line));
+        }
+        if (rest.seemsOtherEncoding()) return malformed(line, NO_VALUE);
+        try (JsonParser parser = rest.parser()) {
+            parser.nextToken();
+            parser.skipChildren().finishToken();
+            return malformed(line, NO_VALUE);
+        } catch (JacksonException e) {
+            int found = e.getLocation() == null ? line : line + e.getLocation().getLineNr() - 1;
+            return malformed(line, PlainJson.reason(e) + (found > line ? " in line " + found : ""));
+        }
+    }
+
+    /// Jackson would take a zero byte at the start for a sign of another encoding.
+    private boolean seemsOtherEncoding() {
+        for (int at = from; at < Math.min(to, from + 4); at++) if (body[at] == 0) return true;
+        return body[from] < 0;
     }
 
     private static ProxyError malformed(int line, String why) {
@@ -143,16 +154,6 @@ record JsonSlice(byte[] body, int from, int to) {
         return JSON.createParser(ObjectReadContext.empty(), body, from, to - from);
     }
 
-    /// Reads to the end of the value at which the parser stands.
-    private JsonSlice current(JsonParser parser) {
-        int start = from + (int) parser.currentTokenLocation().getByteOffset();
-        if (!parser.currentToken().isStructStart() && parser.currentToken() != JsonToken.VALUE_STRING) {
-            return new JsonSlice(body, start, start + parser.getStringLength());
-        }
-        parser.skipChildren().finishToken();
-        return new JsonSlice(body, start, from + (int) parser.currentLocation().getByteOffset());
-    }
-
     boolean isNull() {
         return body[from] == 'n';
     }
@@ -171,24 +172,29 @@ record JsonSlice(byte[] body, int from, int to) {
 
     /// Whether it is an array whose first item is an object.
     boolean isArrayOfObjects() {
-        return isArray() && body[JsonBounds.next(body, from + 1)] == '{';
+        return isArray() && body[new JsonScanner(body).endOfSpace(from + 1)] == '{';
     }
 
     String string() {
         if (!isString()) throw unexpected("a string");
-        if (JsonBounds.endOfPlainText(body, from + 1) == to - 1) {
-            return new String(body, from + 1, length() - 2, StandardCharsets.UTF_8);
-        }
+        if (hasNoEscape()) return new String(body, from + 1, length() - 2, StandardCharsets.UTF_8);
         try (JsonParser parser = parser()) {
             parser.nextToken();
             return parser.getString();
         }
     }
 
+    private boolean hasNoEscape() {
+        return new JsonScanner(body).endOfPlainText(from + 1) == to - 1;
+    }
+
     /// The name, value or item that follows a position in this object or array; null at its end.
     private JsonSlice after(int position) {
-        int start = JsonBounds.next(body, position);
-        return JsonBounds.closes(body[start]) ? null : new JsonSlice(body, start, JsonBounds.end(body, start));
+        var scanner = new JsonScanner(body);
+        int start = scanner.endOfSpace(position);
+        if (body[start] == '}' || body[start] == ']') return null;
+        if (body[start] == ',' || body[start] == ':') start = scanner.endOfSpace(start + 1);
+        return new JsonSlice(body, start, scanner.endOfValue(start));
     }
 
     Members members() {
@@ -203,10 +209,20 @@ record JsonSlice(byte[] body, int from, int to) {
         return new Members(all);
     }
 
-    /// Returns the name of this object's first field, or an empty string if it has none.
-    String firstName() {
-        JsonSlice name = after(from + 1);
-        return name == null ? "" : name.string();
+    /// Whether this object's first field has one of these names.
+    boolean beginsWithOneOf(String... names) {
+        JsonSlice first = after(from + 1);
+        if (first == null) return false;
+        for (String each : names) if (first.is(each)) return true;
+        return false;
+    }
+
+    /// Whether this string is that text. Escapes and UTF-8 only make it longer, so most others are told at once.
+    private boolean is(String text) {
+        if (length() - 2 < text.length()) return false;
+        boolean beginsOtherwise = !text.isEmpty() && body[from + 1] > 0 && body[from + 1] != '\\'
+                && body[from + 1] != text.charAt(0);
+        return !beginsOtherwise && string().equals(text);
     }
 
     /// One field of an object of any size; [#NULL] if there is no such field.
@@ -214,7 +230,7 @@ record JsonSlice(byte[] body, int from, int to) {
         if (!isObject()) return NULL;
         for (JsonSlice name = after(from + 1); name != null; ) {
             JsonSlice value = after(name.to);
-            if (name.string().equals(wanted)) return value;
+            if (name.is(wanted)) return value;
             name = after(value.to);
         }
         return NULL;

@@ -12,6 +12,7 @@ import moldau.client.engine.admin.AdminOffsets;
 import moldau.client.engine.admin.ClusterAdmin;
 import moldau.records.json.PlainJson;
 import moldau.wire.Errors;
+import moldau.wire.acl.AclOperation;
 import moldau.wire.message.MetadataResponse;
 
 /// The requests that describe brokers, topics and partitions.
@@ -84,7 +85,23 @@ final class MetadataRoutes {
     static MetadataResponse.Topic topic(ProxyCall call, String name) {
         MetadataResponse.Topic topic = call.caller().admin().topics().find(name);
         if (topic != null) return topic;
-        throw new ProxyError(ProxyError.NO_TOPIC, "the topic " + name + " does not exist");
+        throw noTopic(name);
+    }
+
+    /// As [#topic(ProxyCall)], for a caller who wants to read it. Brokers enforce the ACL anyway. Checking it first
+    /// lets an event stream fail with status 403 before it has begun, and withholds records that were fetched ahead.
+    static MetadataResponse.Topic readableTopic(ProxyCall call) {
+        String name = call.topic();
+        var topic = call.caller().admin().topics().metadataRequest(List.of(name), true).await().topics().getFirst();
+        if (topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) throw noTopic(name);
+        Refused.check(topic.errorCode(), "topic " + name, null);
+        int operations = topic.topicAuthorizedOperations();
+        if (operations < 0 || (operations & 1 << AclOperation.READ.code()) != 0) return topic;
+        throw new ProxyError(ProxyError.FORBIDDEN, "you need the Read permission on the topic " + name);
+    }
+
+    private static ProxyError noTopic(String name) {
+        return new ProxyError(ProxyError.NO_TOPIC, "the topic " + name + " does not exist");
     }
 
     static MetadataResponse.Partition partition(ProxyCall call, int index) {

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import moldau.base.failure.InputLimit;
 import moldau.http.Call;
 import moldau.http.Callers;
 import moldau.http.ServiceMemory.Charge;
@@ -137,8 +138,8 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
     }
 
     static ProxyError tooLarge() {
-        return new ProxyError(ProxyError.TOO_LARGE, "the body is larger than " + BodyLimits.BODY_BYTES_MAX
-                + " bytes; send it in several requests");
+        return new ProxyError(ProxyError.TOO_LARGE,
+                InputLimit.PROXY_BODY.refusal("the body") + "; send it in several requests");
     }
 
     /// Reads the body as one object. An empty body has no fields.

@@ -16,9 +16,11 @@ import moldau.records.key.KeyPlacement;
 import moldau.records.subject.RegistryError;
 import moldau.registry.rest.RegistryClient;
 
-/// The clients that the requests of one user share: one producer and one admin client.
+/// The clients that the requests of one user share: producers and an admin client.
 final class ProxyCaller implements Logins.Clients {
     static final int BATCH_BYTES = 16 << 10;
+    /// The batches of a request that is larger than [#BATCH_BYTES]. Each batch costs a broker a flush.
+    static final int LARGE_BATCH_BYTES = 512 << 10;
     static final int BUFFER_BYTES = BodyLimits.BODY_BYTES_MAX + (1 << 20);
     /// The producer gives a record up after this time, so that it is not sent long after the caller saw a failure.
     static final Duration DELIVERY = Duration.ofSeconds(30);
@@ -41,7 +43,8 @@ final class ProxyCaller implements Logins.Clients {
     private final KeySchemas keySchemas = new KeySchemas(this);
     /// By topic, the one that was used longest ago first.
     private final SequencedMap<String, KeyPlacement> placements = new LinkedHashMap<>(16, 0.75f, true);
-    private Producer producer;
+    /// By the size of their batches.
+    private final Map<Integer, Producer> producers = new HashMap<>();
     private boolean isClosed;
 
     ProxyCaller(Logins.Identity identity) {
@@ -115,20 +118,27 @@ final class ProxyCaller implements Logins.Clients {
                 topic, _ -> new KeyPlacement(() -> keyReader(topic), topic, KeyPlacement.Limits.OF_SERVICE));
     }
 
-    synchronized Producer producer() {
+    /// Records without a key stay in one partition for a whole batch. So small requests need a producer with small
+    /// batches, or thousands of them in a row would go to the same partition.
+    ///
+    /// @param batchBytes [#BATCH_BYTES] or [#LARGE_BATCH_BYTES]
+    synchronized Producer producer(int batchBytes) {
         if (isClosed) throw new ProxyError(ProxyError.UNAVAILABLE, "the node is shutting down");
+        Producer producer = producers.get(batchBytes);
         if (producer != null && !producer.hasFailed()) return producer;
         if (producer != null) producer.close(Duration.ZERO);
-        return producer = Producer.open(settings(cluster, Map.of("acks", "all", "enable.idempotence", "true",
-                "batch.size", "" + BATCH_BYTES, "buffer.memory", "" + BUFFER_BYTES,
+        producer = Producer.open(settings(cluster, Map.of("acks", "all", "enable.idempotence", "true",
+                "batch.size", "" + batchBytes, "buffer.memory", "" + BUFFER_BYTES,
                 "max.request.size", "" + BUFFER_BYTES, "max.block.ms", "15000", "request.timeout.ms", "20000",
                 "delivery.timeout.ms", "" + DELIVERY.toMillis())));
+        producers.put(batchBytes, producer);
+        return producer;
     }
 
     /// Returns the settings for a consumer. They always carry the caller's real address, because a host-specific ACL
     /// may be added while the consumer lives.
     Map<String, String> consumerSettings(String address, Map<String, String> more) {
-        var own = new HashMap<>(Map.of("max.poll.records", "1", "default.api.timeout.ms", "30000"));
+        var own = new HashMap<>(Map.of("default.api.timeout.ms", "30000"));
         own.putAll(more);
         return settings(atAddress.apply(address), own);
     }
@@ -143,7 +153,7 @@ final class ProxyCaller implements Logins.Clients {
     @Override
     public synchronized void close() {
         isClosed = true;
-        if (producer != null) producer.close(Duration.ZERO);
+        for (Producer each : producers.values()) each.close(Duration.ZERO);
         cluster.close();
     }
 }

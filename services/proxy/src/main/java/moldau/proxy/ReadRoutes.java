@@ -3,10 +3,12 @@ package moldau.proxy;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import moldau.client.Received;
 import moldau.client.Refused;
@@ -31,29 +33,29 @@ final class ReadRoutes {
     private static final long BEAT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final ReaderSlots slots;
+    private final RestingReadings resting;
     private final BooleanSupplier isClosed;
 
-    ReadRoutes(ReaderSlots slots, BooleanSupplier isClosed) {
+    ReadRoutes(ReaderSlots slots, RestingReadings resting, BooleanSupplier isClosed) {
         this.slots = slots;
+        this.resting = resting;
         this.isClosed = isClosed;
     }
 
-    /// The consumer is closed before the page is sent, so a caller who reads slowly holds only the page.
+    /// The consumer is given up before the page is sent, so a caller who reads slowly holds only the page.
     void page(ProxyCall call) throws IOException {
         Call http = call.http();
         var query = Query.of(call);
         long limit = http.number("limit", 100, 1, LIMIT_MAX);
         Duration timeout = call.timeout(0);
         try (var page = new ResponsePage(http.memory())) {
-            String behind;
-            try (var _ = slots.take(call.caller().user());
-                    var reading = new TopicReading(call, query.partitions, http.query("offset", "earliest"))) {
-                collect(reading, query.writer(call, reading), page, limit, timeout);
+            String behind = read(call, query.partitions, TopicReading::cursor, reading -> {
+                collect(reading, new Filling(reading, query.writer(call, reading), page, limit), timeout);
                 long unread = query.where == null ? 0 : query.where.unread().corruptCount();
-                behind = ",\"next\":\"" + reading.cursor() + "\",\"end\":" + reading.isAtEnd()
+                return ",\"next\":\"" + reading.cursor() + "\",\"end\":" + reading.isAtEnd()
                         + (reading.heldBack() == 0 ? "" : ",\"held_back\":" + reading.heldBack())
                         + (unread == 0 ? "" : ",\"unreadable\":" + unread) + "}";
-            }
+            });
             page.send(http, ProxyCall.JSON, "{\"records\":", behind);
         }
     }
@@ -65,12 +67,33 @@ final class ReadRoutes {
                 EmbeddedFormat.inHeader(http.header("Accept"), ProxyError.WRONG_FORMAT), EmbeddedFormat.BINARY);
         long limit = http.number("count", 1, 1, LIMIT_MAX);
         try (var page = new ResponsePage(http.memory())) {
-            try (var _ = slots.take(call.caller().user());
-                    var reading = new TopicReading(call, "" + call.partition(), http.query("offset", "earliest"))) {
+            var partition = new TopicPartition(call.topic(), call.partition());
+            String behind = read(call, "" + partition.partition(), it -> "" + it.next(partition), reading -> {
                 var json = new RecordJson(call, format, JsonSpelling.STANDARD, reading::need);
-                collect(reading, read -> json.of(read.whole(), 0), page, limit, Duration.ZERO);
+                collect(reading, new Filling(reading, read -> json.of(read.whole(), 0), page, limit), Duration.ZERO);
+                return "";
+            });
+            page.send(http, format.mediaType(), "", behind);
+        }
+    }
+
+    /// Reads one page, and keeps the reading for the next.
+    ///
+    /// @param nextOffset gives the `offset` with which the caller will ask for the next page
+    /// @param reader fills the page, and returns the text behind its records
+    private String read(ProxyCall call, String partitions, Function<TopicReading, String> nextOffset,
+            Function<TopicReading, String> reader) {
+        try (var _ = slots.take(call.caller().user())) {
+            TopicReading reading = resting.open(call, partitions, call.http().query("offset", "earliest"));
+            String behind;
+            try {
+                behind = reader.apply(reading);
+            } catch (RuntimeException | Error e) {
+                reading.close();
+                throw e;
             }
-            page.send(http, format.mediaType(), "", "");
+            resting.keep(call, partitions, nextOffset.apply(reading), reading);
+            return behind;
         }
     }
 
@@ -99,21 +122,42 @@ final class ReadRoutes {
         }
     }
 
+    /// Puts the records of a reading into a page, until that is full.
+    private static final class Filling implements Consumer<Read> {
+        private final TopicReading reading;
+        private final Function<Read, byte[]> writer;
+        private final ResponsePage page;
+        private final long limit;
+        private boolean isFull;
+
+        Filling(TopicReading reading, Function<Read, byte[]> writer, ResponsePage page, long limit) {
+            this.reading = reading;
+            this.writer = writer;
+            this.page = page;
+            this.limit = limit;
+        }
+
+        @Override
+        public void accept(Read read) {
+            if (isFull) return;
+            byte[] json = writer.apply(read);
+            boolean fits = json == null || page.add(json);
+            if (fits) reading.pass(read.record());
+            isFull = !fits || page.size() == limit || page.bytes() >= ResponsePage.BYTES_MAX;
+            if (isFull) reading.endPoll();
+        }
+    }
+
     /// @param timeout how long to wait at the end of the topic for a first record
-    private void collect(TopicReading reading, Function<Read, byte[]> writer, ResponsePage page, long limit,
-            Duration timeout) {
+    private void collect(TopicReading reading, Filling filling, Duration timeout) {
+        ResponsePage page = filling.page;
         long beganNanos = System.nanoTime();
-        while (page.size() < limit && page.bytes() < ResponsePage.BYTES_MAX && !isClosed.getAsBoolean()) {
+        while (!filling.isFull && !isClosed.getAsBoolean()) {
             long nanos = System.nanoTime() - beganNanos;
             boolean waits = !reading.isAtEnd() || page.isEmpty() && nanos < timeout.toNanos();
             if (nanos > Math.max(SCAN_NANOS, timeout.toNanos()) || !waits && page.isEmpty()) return;
             try {
-                Read read = reading.poll(waits ? LOOK : Duration.ZERO);
-                if (read == null && !waits) return;
-                if (read == null) continue;
-                byte[] json = writer.apply(read);
-                if (json != null && !page.add(json)) return;
-                reading.pass(read.record());
+                if (!reading.poll(waits ? LOOK : Duration.ZERO, filling) && !waits) return;
             } catch (ProxyError | Refusal | RecordTooLarge e) {
                 // The records before the failing one are returned first. The next request then gets the error.
                 if (page.isEmpty()) throw e;
@@ -171,27 +215,32 @@ final class ReadRoutes {
                 out.flush();
                 beatNanos = System.nanoTime() + BEAT_NANOS;
             }
-            Read read = poll(http, reading, hasUnsent ? Duration.ZERO : Duration.ofMillis(500));
-            if (read == null) {
-                if (hasUnsent) out.flush();
-                hasUnsent = false;
-                continue;
-            }
-            byte[] data = writer.apply(read);
-            reading.pass(read.record());
-            if (data == null) continue;
+            boolean hasCome = poll(http, reading, hasUnsent ? Duration.ZERO : Duration.ofMillis(500), read -> {
+                http.checkCredential();
+                byte[] data = writer.apply(read);
+                reading.pass(read.record());
+                if (data != null) writeEvent(out, data, reading.cursor());
+            });
+            if (hasUnsent && !hasCome) out.flush();
+            hasUnsent = hasCome;
+        }
+    }
+
+    private static void writeEvent(OutputStream out, byte[] data, String cursor) {
+        try {
             out.write(bytes("data: "));
             out.write(data);
             // The id comes last, because some clients resume from it even if the rest of its event has not arrived.
-            out.write(bytes("\nid: " + reading.cursor() + "\n\n"));
-            hasUnsent = true;
+            out.write(bytes("\nid: " + cursor + "\n\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /// A credential can end during the wait. The caller then hears that, and not how a broker has refused the reader.
-    private static Read poll(Call http, TopicReading reading, Duration wait) {
+    private static boolean poll(Call http, TopicReading reading, Duration wait, Consumer<Read> taker) {
         try {
-            return reading.poll(wait);
+            return reading.poll(wait, taker);
         } catch (Refused e) {
             http.checkCredential();
             throw e;

@@ -1,6 +1,5 @@
 package moldau.proxy;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -19,19 +18,28 @@ import moldau.records.value.LazyRecord;
 import moldau.records.value.RecordDecoder;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Writes a record as one line of JSON. For one thread.
 final class RecordJson implements LazyRecord.Parts {
-    private static final JsonFactory JSON = new JsonFactory();
-    /// The JSON is held in a buffer that doubles, and then in an array of its own size.
-    private static final int OUTPUT_COPIES = 3;
+    private static final byte[] OFFSET = ascii(",\"offset\":");
+    private static final byte[] TIMESTAMP = ascii(",\"timestamp\":");
+    private static final byte[] DELIVERIES = ascii(",\"delivery_count\":");
+    private static final byte[] ERROR = ascii(",\"error\":");
+    private static final byte[] KEY = ascii(",\"key\":");
+    private static final byte[] VALUE = ascii(",\"value\":");
+    private static final byte[] KEY_FORMAT = ascii(",\"key_format\":");
+    private static final byte[] VALUE_FORMAT = ascii(",\"value_format\":");
+    private static final byte[] HEADERS = ascii(",\"headers\":");
+    private static final byte[] NULL = ascii("null");
 
     private final EmbeddedFormat format;
     private final MemoryMeter meter;
     private final RecordDecoder decoder;
     private final LatestSchemas latest;
+    private final JsonLine line;
+    /// The topic of the record before, and how the lines of its records begin.
+    private String topic;
+    private byte[] opening;
 
     /// @param format null to choose the best format for each key and value, and to name it if it is not JSON
     /// @param meter is charged for the memory that decoding and writing a record need
@@ -40,6 +48,11 @@ final class RecordJson implements LazyRecord.Parts {
         this.meter = meter;
         this.decoder = new RecordDecoder(call.caller().schemas(), spelling, meter);
         this.latest = LatestSchemas.current(call.caller().schemas());
+        this.line = new JsonLine(meter);
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     /// The format that the query of a plain read asks for; null for none.
@@ -90,58 +103,76 @@ final class RecordJson implements LazyRecord.Parts {
     }
 
     private byte[] write(Received record, int deliveries, EmbeddedFormat wanted, String error) {
-        var out = new ByteArrayOutputStream() {
-            @Override
-            public void write(byte[] bytes, int from, int count) {
-                meter.need((long) count * OUTPUT_COPIES);
-                super.write(bytes, from, count);
-            }
-        };
-        // The generator is not closed after a failure, because closing it would write more output.
-        JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out);
-        json.writeStartObject().writeStringProperty("topic", record.topic())
-                .writeNumberProperty("partition", record.partition())
-                .writeNumberProperty("offset", record.offset())
-                .writeNumberProperty("timestamp", record.timestampMs());
-        if (deliveries > 0) json.writeNumberProperty("delivery_count", deliveries);
-        if (error != null) json.writeStringProperty("error", error);
-        part(json, record, true, wanted);
-        part(json, record, false, wanted);
-        if (!record.headers().isEmpty()) headers(json, record.headers());
-        json.writeEndObject().close();
-        return out.toByteArray();
+        if (!record.topic().equals(topic)) {
+            topic = record.topic();
+            opening = ("{\"topic\":" + PlainJson.write(topic) + ",\"partition\":").getBytes(StandardCharsets.UTF_8);
+        }
+        line.begin().raw(opening).number(record.partition()).raw(OFFSET).number(record.offset())
+                .raw(TIMESTAMP).number(record.timestampMs());
+        if (deliveries > 0) line.raw(DELIVERIES).number(deliveries);
+        if (error != null) line.raw(ERROR).generated(json -> json.writeString(error));
+        if (record.key() == null) line.raw(KEY).raw(NULL);
+        else part(record, true, wanted);
+        if (record.value() == null) line.raw(VALUE).raw(NULL);
+        else part(record, false, wanted);
+        if (!record.headers().isEmpty()) line.raw(HEADERS).generated(json -> headers(json, record.headers()));
+        line.write('}');
+        return line.end();
     }
 
-    private void part(JsonGenerator json, Received record, boolean isKey, EmbeddedFormat wanted) {
-        String name = isKey ? "key" : "value";
-        byte[] bytes = isKey ? record.key() : record.value();
-        json.writeName(name);
-        if (bytes == null) {
-            json.writeNull();
-            return;
-        }
+    private void part(Received record, boolean isKey, EmbeddedFormat wanted) {
+        line.raw(isKey ? KEY : VALUE);
         boolean decodes = wanted == null || wanted.schemaType != null;
         Decoded decoded = !decodes ? null : answered(isKey ? decoder.key(record) : decoder.value(record));
         if (decoded instanceof Decoded.Text text) {
-            if (text.plan() != null && text.plan().writer().isString()) json.writeString(text.text());
-            else json.writeRawValue(text.text());
+            boolean isString = text.plan() != null && text.plan().writer().isString();
+            if (isString) line.generated(json -> json.writeString(text.text()));
+            else line.raw(text.text().getBytes(StandardCharsets.UTF_8));
             return;
         }
-        EmbeddedFormat used = wanted != null ? wanted : bestFormat(bytes);
-        if (used == EmbeddedFormat.BINARY) {
-            json.writeString(Base64.getEncoder().encodeToString(bytes));
-        } else if (used == EmbeddedFormat.TEXT && (wanted == null || Utf8Text.isValid(bytes))) {
-            json.writeString(new String(bytes, StandardCharsets.UTF_8));
-        } else if (used == EmbeddedFormat.JSON && (wanted == null || Utf8Text.isValid(bytes) && isJson(bytes))) {
-            // In valid JSON a line break can only stand between tokens.
-            json.writeRawValue(new String(bytes, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' '));
-        } else {
-            throw new ProxyError(ProxyError.WRONG_FORMAT, "the " + name + " at offset " + record.offset() + " of "
-                    + record.topic() + "-" + record.partition() + " does not have the format " + used.label()
+        byte[] bytes = isKey ? record.key() : record.value();
+        if (wanted == null) {
+            EmbeddedFormat used = appendInBestFormat(bytes);
+            if (used == EmbeddedFormat.JSON) return;
+            line.raw(isKey ? KEY_FORMAT : VALUE_FORMAT).generated(json -> json.writeString(used.label()));
+        } else if (!append(bytes, wanted)) {
+            throw new ProxyError(ProxyError.WRONG_FORMAT, "the " + (isKey ? "key" : "value") + " at offset "
+                    + record.offset() + " of " + record.topic() + "-" + record.partition()
+                    + " does not have the format " + wanted.label()
                     + (decoded instanceof Decoded.Undecodable it ? " (" + it.why() + ")" : "")
                     + "; read it as binary, or seek past it");
         }
-        if (wanted == null && used != EmbeddedFormat.JSON) json.writeStringProperty(name + "_format", used.label());
+    }
+
+    private EmbeddedFormat appendInBestFormat(byte[] bytes) {
+        if (append(bytes, EmbeddedFormat.JSON)) return EmbeddedFormat.JSON;
+        boolean mayNameSchema = bytes.length > 0 && bytes[0] == 0;
+        if (!mayNameSchema && append(bytes, EmbeddedFormat.TEXT)) return EmbeddedFormat.TEXT;
+        append(bytes, EmbeddedFormat.BINARY);
+        return EmbeddedFormat.BINARY;
+    }
+
+    /// @return false, with nothing appended, if the bytes do not have this format
+    private boolean append(byte[] bytes, EmbeddedFormat as) {
+        if (as == EmbeddedFormat.JSON) return appendJson(bytes);
+        if (as == EmbeddedFormat.BINARY) line.generated(json -> json.writeBinary(bytes));
+        else if (as != EmbeddedFormat.TEXT || !Utf8Text.isValid(bytes)) return false;
+        else line.generated(json -> json.writeUTF8String(bytes, 0, bytes.length));
+        return true;
+    }
+
+    private boolean appendJson(byte[] bytes) {
+        var scanner = new JsonScanner(bytes);
+        if (!scanner.isOneValue() || !Utf8Text.isValid(bytes)) return false;
+        line.raw(scanner.line() == 1 ? bytes : inOneLine(bytes));
+        return true;
+    }
+
+    /// In valid JSON a line break can only stand between tokens.
+    private static byte[] inOneLine(byte[] json) {
+        byte[] line = json.clone();
+        for (int at = 0; at < line.length; at++) if (line[at] == '\n' || line[at] == '\r') line[at] = ' ';
+        return line;
     }
 
     /// A record must not turn into Base64 only because the registry is unavailable for a moment.
@@ -150,22 +181,8 @@ final class RecordJson implements LazyRecord.Parts {
         return decoded instanceof Decoded.Unanswered it ? new Decoded.Undecodable(it.why().getMessage()) : decoded;
     }
 
-    private static EmbeddedFormat bestFormat(byte[] bytes) {
-        if (bytes.length > 0 && bytes[0] == 0 || !Utf8Text.isValid(bytes)) return EmbeddedFormat.BINARY;
-        return isJson(bytes) ? EmbeddedFormat.JSON : EmbeddedFormat.TEXT;
-    }
-
-    private static boolean isJson(byte[] bytes) {
-        try {
-            JsonSlice.of(bytes);
-            return true;
-        } catch (ProxyError e) {
-            return false;
-        }
-    }
-
     private static void headers(JsonGenerator json, List<Header> headers) {
-        json.writeArrayPropertyStart("headers");
+        json.writeStartArray();
         for (Header each : headers) {
             ByteBuffer encoded = each.value() == null ? null : Base64.getEncoder().encode(each.value().duplicate());
             json.writeStartObject().writeStringProperty("key", each.key())

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import moldau.base.failure.InputLimit;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Receipt;
@@ -35,26 +35,35 @@ final class RecordWrite {
             new ProxyError(ProxyError.UNAVAILABLE, "no broker answered in time; the record may still be written"));
     private static final Result UNSENT = Result.failed(
             new ProxyError(ProxyError.UNAVAILABLE, "the record was not sent, because earlier ones took too long"));
+    private static final int CHARGE_STEP_BYTES = 16 << 10;
+    /// About what a batch needs for a record besides its key and value.
+    private static final int FRAME_BYTES = 8;
 
     private final ProxyCall call;
+    private final String topic;
     private final Producer producer;
     /// Null if the request names none.
     private final KeyPartitioner partitioner;
     private int partitions;
     private final List<Event> events = new ArrayList<>();
+    /// The size of the keys and values in `events`.
+    private long bytes;
+    /// Memory that is charged already for the next records, which saves taking the budget's lock for each.
+    private long prepaidBytes;
 
     /// @param createsTopics whether brokers create a missing topic, so that it is worth waiting for
     RecordWrite(ProxyCall call, boolean createsTopics) {
         this.call = call;
+        this.topic = call.topic();
         String name = call.http().query("partitioner", null);
-        this.partitioner = KeyPartitioner.named(name);
+        this.partitioner = name == null ? null : KeyPartitioner.named(name);
         if (name != null && partitioner == null) {
             throw new ProxyError(ProxyError.BAD_REQUEST,
                     "partitioner must be one of " + List.of(KeyPartitioner.values()));
         }
-        this.producer = call.caller().producer();
-        if (!createsTopics && !producer.knows(call.topic())) MetadataRoutes.topic(call);
-        this.partitions = producer.partitions(call.topic());
+        this.producer = call.caller().producer(ProxyCaller.BATCH_BYTES);
+        if (!createsTopics && !producer.knows(topic)) MetadataRoutes.topic(call);
+        this.partitions = producer.partitions(topic);
     }
 
     /// How many records were added since the last [#send].
@@ -63,18 +72,25 @@ final class RecordWrite {
     }
 
     void add(int partition, long timestampMs, byte[] key, byte[] value, List<Header> headers) {
-        if (events.size() == BodyLimits.RECORDS_MAX) throw tooMany();
+        if (events.size() == InputLimit.PROXY_RECORDS.max()) {
+            throw new ProxyError(ProxyError.TOO_LARGE, InputLimit.PROXY_RECORDS.refusal("the request"));
+        }
         // The producer's count may be older than the topic's newest partitions.
         if (partition >= partitions) partitions = MetadataRoutes.partition(call, partition).partitionIndex() + 1;
         boolean mayOpenBatch = events.size() < Math.min(partitions, ProxyCaller.BUFFER_BYTES / ProxyCaller.BATCH_BYTES);
-        call.charge().add(BodyLimits.BYTES_PER_RECORD + (mayOpenBatch ? ProxyCaller.BATCH_BYTES : 0)
-                + (key == null ? 0 : key.length));
-        events.add(new Event(call.topic(), partition, timestampMs, key, value, headers));
+        int keyBytes = key == null ? 0 : key.length;
+        charge(BodyLimits.BYTES_PER_RECORD + (mayOpenBatch ? ProxyCaller.BATCH_BYTES : 0) + keyBytes);
+        bytes += keyBytes + (value == null ? 0 : value.length);
+        events.add(new Event(topic, partition, timestampMs, key, value, headers));
     }
 
-    static ProxyError tooMany() {
-        return new ProxyError(ProxyError.TOO_LARGE, "a request may have at most " + BodyLimits.RECORDS_MAX
-                + " records");
+    private void charge(long needed) {
+        if (needed > prepaidBytes) {
+            long more = Math.max(needed - prepaidBytes, CHARGE_STEP_BYTES);
+            call.charge().add(more);
+            prepaidBytes += more;
+        }
+        prepaidBytes -= needed;
     }
 
     /// Reads headers whose values are Base64.
@@ -84,7 +100,7 @@ final class RecordWrite {
         if (array.isNull()) return List.of();
         var headers = new ArrayList<Header>();
         array.eachItem(each -> {
-            call.charge().add(BodyLimits.BYTES_PER_RECORD);
+            charge(BodyLimits.BYTES_PER_RECORD);
             JsonSlice.Members header = each.members().only(nameField, "value");
             headers.add(Header.of(header.required(nameField).string(),
                     EmbeddedFormat.BINARY.bytes(header.get("value"))));
@@ -94,19 +110,23 @@ final class RecordWrite {
 
     /// Refuses the request if the topic would refuse one of its records after it has taken others.
     void check() {
-        if (events.size() == 1 || call.caller().limits(call.topic(), false).misfit(events) == null) return;
+        if (events.size() == 1 || call.caller().limits(topic, false).misfit(events) == null) return;
         // Somebody may just have raised the limit.
-        if (call.caller().limits(call.topic(), true).misfit(events) instanceof ProxyError misfit) throw misfit;
+        if (call.caller().limits(topic, true).misfit(events) instanceof ProxyError misfit) throw misfit;
     }
 
     /// Sends the records in their order, and waits until each is written or has failed.
     List<Result> send() throws InterruptedException {
         List<Event> unplaced = List.copyOf(events);
+        Producer sender = sender();
         events.clear();
+        bytes = 0;
+        // The owner of the charge may give it back now.
+        prepaidBytes = 0;
         PlacedRecords placed;
         try {
-            placed = PlacedRecords.of(unplaced, call.caller().placement(call.topic()), partitioner,
-                    producer.partitions(call.topic()),
+            placed = PlacedRecords.of(unplaced, call.caller().placement(topic), partitioner,
+                    producer.partitions(topic),
                     copies -> call.charge().add((long) BodyLimits.BYTES_PER_RECORD * copies));
         } catch (AmbiguousKey e) {
             return Collections.nCopies(unplaced.size(), Result.failed(new ProxyError(ProxyError.INVALID,
@@ -116,9 +136,12 @@ final class RecordWrite {
             return Collections.nCopies(unplaced.size(), Result.failed(failure.at("the record was not sent")));
         }
         if (placed.notice() != null) call.http().notice(placed.notice());
-        List<Event> all = placed.records().stream()
-                .flatMap(each -> Stream.concat(Stream.of(each.event()), each.copies().stream())).toList();
-        Iterator<Result> results = send(all).iterator();
+        var all = new ArrayList<Event>(unplaced.size());
+        for (PlacedRecords.Placed each : placed.records()) {
+            all.add(each.event());
+            if (!each.copies().isEmpty()) all.addAll(each.copies());
+        }
+        Iterator<Result> results = send(sender, all).iterator();
         var ofRecords = new ArrayList<Result>(unplaced.size());
         for (PlacedRecords.Placed each : placed.records()) {
             Result result = results.next();
@@ -131,16 +154,23 @@ final class RecordWrite {
         return ofRecords;
     }
 
-    private List<Result> send(List<Event> placed) throws InterruptedException {
+    /// Chooses the producer that makes one batch for each partition of the records, if they fit one.
+    private Producer sender() {
+        boolean isLarge = events.size() > 1 && bytes + (long) FRAME_BYTES * events.size() > ProxyCaller.BATCH_BYTES
+                && call.caller().limits(topic, false).takesBatchOf(ProxyCaller.LARGE_BATCH_BYTES);
+        return isLarge ? call.caller().producer(ProxyCaller.LARGE_BATCH_BYTES) : producer;
+    }
+
+    private static List<Result> send(Producer sender, List<Event> placed) throws InterruptedException {
         var results = new Result[placed.size()];
         var pending = new CountDownLatch(results.length);
-        long beganNanos = System.nanoTime();
+        long endNanos = System.nanoTime() + ProxyCaller.DELIVERY.toNanos();
         for (int i = 0; i < results.length; i++) {
             var receipt = new ResultReceipt(results, i, pending);
-            if (System.nanoTime() - beganNanos > ProxyCaller.DELIVERY.toNanos()) receipt.end(UNSENT);
-            else producer.send(placed.get(i), receipt);
+            if (System.nanoTime() - endNanos > 0) receipt.end(UNSENT);
+            else sender.send(placed.get(i), receipt);
         }
-        producer.sendNow();
+        sender.sendNow();
         pending.await(2 * ProxyCaller.DELIVERY.toSeconds(), TimeUnit.SECONDS);
         var all = new ArrayList<Result>(results.length);
         for (Result each : results) all.add(Objects.requireNonNullElse(each, UNANSWERED));

@@ -2,6 +2,7 @@ package moldau.proxy;
 
 import java.util.List;
 import java.util.Map;
+import moldau.base.failure.InputLimit;
 import moldau.http.ServiceMemory.Charge;
 import moldau.records.format.DataType;
 import moldau.records.format.JsonSpelling;
@@ -21,7 +22,6 @@ import moldau.wire.batch.SchemaMark;
 /// @param version null if the schema was named by its id
 /// @param valueType what the schema declares for its values
 record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchema parsed, DataType valueType) {
-    private static final int JSON_BYTES_MAX = 1 << 20;
     /// The memory charged for encoding, in multiples of the JSON tree's size, because the schema's library builds its
     /// own tree too.
     private static final int TREES = 3;
@@ -101,8 +101,13 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
     }
 
     private static SchemaDefinition definition(SchemaType type, String text) {
-        if (text.length() > JSON_BYTES_MAX) throw new ProxyError(ProxyError.TOO_LARGE, "the schema exceeds 1 MiB");
+        checkSize(text.length(), "the schema");
         return new SchemaDefinition(type.name(), text, List.of(), null, null);
+    }
+
+    private static void checkSize(int size, String subject) {
+        InputLimit limit = InputLimit.PROXY_ENCODED;
+        if (size > limit.max()) throw new ProxyError(ProxyError.TOO_LARGE, limit.refusal(subject));
     }
 
     private static RegisteredSchema of(RegistryClient registry, SubjectVersion version) {
@@ -113,15 +118,14 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
     /// @return null for JSON's null, as serializers do
     byte[] encode(JsonSlice json, JsonSpelling spelling, Charge charge) {
         if (json.isNull()) return null;
-        if (json.length() > JSON_BYTES_MAX) {
-            throw new ProxyError(ProxyError.TOO_LARGE, "a key or value with a schema may have at most 1 MiB of JSON");
-        }
-        long tree = TREES * PlainJson.treeBytes(json.bytes());
+        checkSize(json.length(), "a key or value with a schema");
+        byte[] text = json.bytes();
+        long tree = TREES * PlainJson.treeBytes(text);
         charge.add(tree);
         byte[] encoded;
         try {
             Object value =
-                    InputValues.OF_SERVICE.checked(PlainJson.read(json.toString()), valueType, SchemaType.named(type));
+                    InputValues.OF_SERVICE.checked(PlainJson.readRecord(text), valueType, SchemaType.named(type));
             encoded = SchemaMark.before(id, parsed.encode(value, null, spelling));
         } catch (IllegalArgumentException e) {
             throw new ProxyError(spelling == JsonSpelling.PLAIN ? ProxyError.SCHEMA_MISMATCH : ProxyError.BAD_REQUEST,
@@ -130,7 +134,7 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
             charge.remove(tree);
         }
         // The defaults of a schema can make a record much larger than its JSON.
-        charge.add(2L * Math.max(0, encoded.length - json.length()));
+        if (encoded.length > json.length()) charge.add(2L * (encoded.length - json.length()));
         return encoded;
     }
 }

@@ -1,6 +1,5 @@
 package moldau.proxy;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,10 +14,14 @@ final class ResponsePage implements AutoCloseable {
     /// A page takes no further record once it has this size.
     static final int BYTES_MAX = 1 << 20;
     private static final int ARRAY_BYTES = 32;
+    private static final int CHARGE_STEP_BYTES = 16 << 10;
+    private static final byte[] COMMA = {','};
 
     private final Charge charge;
     private final List<byte[]> records = new ArrayList<>();
     private long bytes;
+    /// Memory that is charged already for the next records, which saves taking the budget's lock for each.
+    private long prepaidBytes;
 
     ResponsePage(ServiceMemory memory) {
         charge = memory.open(ServiceMemory.Use.PAGES);
@@ -31,9 +34,16 @@ final class ResponsePage implements AutoCloseable {
     boolean add(byte[] json) {
         long needed = json.length + ARRAY_BYTES;
         if (records.isEmpty()) charge.add(needed);
-        else if (charge.available() - needed < charge.limit() / 2 || !charge.tryAdd(needed)) return false;
+        else if (needed <= prepaidBytes || prepay(needed + CHARGE_STEP_BYTES) || prepay(needed)) prepaidBytes -= needed;
+        else return false;
         records.add(json);
         bytes += json.length + 1;
+        return true;
+    }
+
+    private boolean prepay(long more) {
+        if (charge.available() - more < charge.limit() / 2 || !charge.tryAdd(more)) return false;
+        prepaidBytes += more;
         return true;
     }
 
@@ -55,11 +65,13 @@ final class ResponsePage implements AutoCloseable {
         byte[] head = (before + "[").getBytes(StandardCharsets.UTF_8);
         byte[] tail = ("]" + behind + "\n").getBytes(StandardCharsets.UTF_8);
         long length = head.length + Math.max(0, bytes - 1) + tail.length;
-        OutputStream out = new BufferedOutputStream(http.with("Content-Length", Long.toString(length)).stream(type),
-                (int) Math.min(length, ProxyCall.READ_BYTES));
+        // A larger buffer than that of a request's fixed memory saves system calls, if there is room for it.
+        boolean isLarge = length > ProxyCall.READ_BYTES && prepay(Call.PIECE_BYTES);
+        var out = new Pieces(http.with("Content-Length", Long.toString(length)).stream(type),
+                (int) Math.min(length, isLarge ? Call.PIECE_BYTES : ProxyCall.READ_BYTES));
         out.write(head);
         for (int i = 0; i < records.size(); i++) {
-            if (i > 0) out.write(',');
+            if (i > 0) out.write(COMMA);
             out.write(records.get(i));
         }
         out.write(tail);
@@ -69,5 +81,37 @@ final class ResponsePage implements AutoCloseable {
     @Override
     public void close() {
         charge.close();
+    }
+
+    /// Gathers small writes. `BufferedOutputStream` would take a lock for each.
+    private static final class Pieces {
+        private final OutputStream out;
+        private final byte[] piece;
+        private int size;
+
+        Pieces(OutputStream out, int pieceBytes) {
+            this.out = out;
+            this.piece = new byte[pieceBytes];
+        }
+
+        void write(byte[] bytes) throws IOException {
+            for (int at = 0; at < bytes.length; ) {
+                if (size == piece.length) flush();
+                int count = Math.min(bytes.length - at, piece.length - size);
+                System.arraycopy(bytes, at, piece, size, count);
+                at += count;
+                size += count;
+            }
+        }
+
+        private void flush() throws IOException {
+            out.write(piece, 0, size);
+            size = 0;
+        }
+
+        void close() throws IOException {
+            flush();
+            out.close();
+        }
     }
 }

@@ -24,6 +24,7 @@ public final class RestProxy implements AutoCloseable {
 
     private final ReaderSlots slots = ReaderSlots.ofHeap();
     private final QueueRoutes queues = new QueueRoutes(slots);
+    private final RestingReadings resting = new RestingReadings();
     private final Logins<ProxyCaller> logins;
     private final Periodic sweeper;
     private final ConsumerRoutes consumers;
@@ -53,12 +54,13 @@ public final class RestProxy implements AutoCloseable {
         sweeper = new Periodic(place.context().guard("rest-proxy"), SWEEP::toMillis, () -> {
             queues.closeIdle();
             consumers.closeIdle();
+            resting.closeIdle();
         }).start();
     }
 
     private void addTopics(ProxyRouter router, Setup setup) {
         var produce = new TopicProduce(setup.createsTopics, setup.dialect);
-        var reads = new ReadRoutes(slots, () -> isClosed);
+        var reads = new ReadRoutes(slots, resting, () -> isClosed);
         String partition = "/topics/{topic}/partitions/{partition}";
         router.add("POST", "/topics/{topic}", produce::produce);
         router.add("POST", partition, produce::produce);
@@ -123,6 +125,7 @@ public final class RestProxy implements AutoCloseable {
         queues.close();
         listener.close();
         consumers.close();
+        resting.close();
         logins.close();
     }
 }

@@ -39,6 +39,11 @@ record TopicLimits(Map<String, String> settings, long atNanos) {
         return System.nanoTime() - atNanos >= TRUST_NANOS;
     }
 
+    /// Whether the topic takes a batch of this size, as far as that is known.
+    boolean takesBatchOf(int bytes) {
+        return bytes <= limit(BYTES_MAX);
+    }
+
     /// Returns the error of the first record that does not fit, or null if all do.
     ProxyError misfit(List<Event> events) {
         long bytesMax = limit(BYTES_MAX);

@@ -20,6 +20,8 @@ final class TopicProduce {
     private static final String[] ENVELOPE_FIELDS =
             {"records", "key_schema", "key_schema_id", "value_schema", "value_schema_id"};
     private static final String[] RECORD_FIELDS = {"key", "value", "partition", "timestamp", "headers"};
+    /// About the size of a written record's part of the response.
+    private static final int RESULT_BYTES = 64;
     /// A response has these names for each record, so they are encoded once.
     private static final SerializedString PARTITION = new SerializedString("partition");
     private static final SerializedString OFFSET = new SerializedString("offset");
@@ -100,7 +102,7 @@ final class TopicProduce {
 
     private static boolean isEnvelope(JsonSlice value) {
         // Most values are not v2 envelopes, which their first field name shows without further parsing.
-        if (!value.isObject() || !List.of(ENVELOPE_FIELDS).contains(value.firstName())) return false;
+        if (!value.isObject() || !value.beginsWithOneOf(ENVELOPE_FIELDS)) return false;
         try {
             JsonSlice records = value.members().only(ENVELOPE_FIELDS).get("records");
             records.eachItem(each -> each.members().only(RECORD_FIELDS));
@@ -229,7 +231,9 @@ final class TopicProduce {
     private void reply(ProxyCall call, List<Result> results, ProxyError failure, RegisteredSchema keys,
             RegisteredSchema values) throws IOException {
         String type = ProxyCall.responseType(call.http());
-        call.http().json(failure == null ? 200 : failure.status(), type, json -> {
+        // Each record was charged for its part of the response, which can so leave in one piece.
+        int expectedBytes = results.size() * RESULT_BYTES;
+        call.http().json(failure == null ? 200 : failure.status(), type, expectedBytes, json -> {
             json.writeStartObject();
             if (failure != null) {
                 json.writeNumberProperty("error_code", dialect.code(failure));

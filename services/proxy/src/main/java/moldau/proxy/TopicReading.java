@@ -2,7 +2,6 @@ package moldau.proxy;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -18,7 +17,6 @@ import moldau.client.engine.admin.ListedOffset;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.wire.Uuid;
-import moldau.wire.acl.AclOperation;
 
 /// Reads the committed records of a topic without a group, and keeps a cursor from which another request, on any node,
 /// can go on. A cursor holds the next offset of each partition: `0:17,1:4`.
@@ -26,50 +24,113 @@ final class TopicReading implements AutoCloseable {
     /// The number of partitions is limited, because a cursor with all their offsets must fit into a request's headers.
     private static final int PARTITIONS_MAX = 256;
     private static final byte COMMITTED = 1;
+    /// For so long, the pages that follow each other share one lookup of where the logs begin and end.
+    private static final long LOOKUP_TRUST_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private final ProxyCall call;
+    /// How far one partition has been read.
+    private static final class Progress {
+        /// Where the present request began.
+        long began;
+        long next;
+
+        Progress(long offset) {
+            began = offset;
+            next = offset;
+        }
+    }
+
     private final String topic;
     private final Uuid topicId;
-    private final SortedMap<Integer, Long> next = new TreeMap<>();
-    private final Map<Integer, Long> began;
-    private final Map<TopicPartition, ListedOffset> ends;
-    private final long heldBack;
+    private final int partitionCount;
+    private final List<TopicPartition> partitions;
+    private final SortedMap<Integer, Progress> progress = new TreeMap<>();
     private final RecordReader reader;
+    /// What [#progressOf] was last asked for, since records come in runs of one partition.
+    private int lastPartition = -1;
+    private Progress lastProgress;
+    /// Null while it rests between two requests.
+    private ProxyCall call;
+    private Map<TopicPartition, ListedOffset> ends;
+    private long heldBack;
+    private long lookedUpNanos;
+    /// Whether an earlier request has looked up `ends`.
+    private boolean areEndsInherited;
+    /// Whether the consumer has handed out a record that was not passed.
+    private boolean isAhead;
 
     /// @param wanted numbers of partitions, separated by commas; null for all
     /// @param from `earliest`, `latest`, an offset or a cursor
     TopicReading(ProxyCall call, String wanted, String from) {
         this.call = call;
         topic = call.topic();
-        ClusterAdmin admin = call.caller().admin();
-        var known = MetadataRoutes.topic(call);
+        var known = MetadataRoutes.readableTopic(call);
         topicId = known.topicId();
-        List<TopicPartition> partitions = partitions(known.partitions().size(), wanted);
-        // Brokers enforce the ACL anyway. Checking it first lets an event stream fail with status 403 before it has
-        // begun.
-        int operations = admin.topics().describe(List.of(topic)).getFirst().topicAuthorizedOperations();
-        if (operations >= 0 && (operations & 1 << AclOperation.READ.code()) == 0) {
-            throw new ProxyError(ProxyError.FORBIDDEN, "you need the Read permission on the topic " + topic);
-        }
-        // The high watermarks are read before the last stable offsets, so that new records do not seem held back by a
-        // transaction.
-        Map<TopicPartition, Long> written = admin.offsets().at(partitions, AdminOffsets.LATEST);
-        ends = admin.offsets().at(partitions.stream().collect(Collectors.toMap(each -> each, _ -> AdminOffsets.LATEST)),
-                COMMITTED);
-        heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
-        begin(partitions, from);
-        began = new HashMap<>(next);
+        partitionCount = known.partitions().size();
+        partitions = partitions(partitionCount, wanted);
+        lookUpEnds();
+        begin(from);
         reader = new RecordReader(call.http().memory(), call.consumerSettings(Map.of("isolation.level",
                 "read_committed", "auto.offset.reset", "earliest", "metadata.max.age.ms", "30000")));
         try {
             Consumer consumer = reader.consumer();
             consumer.assign(partitions);
-            for (TopicPartition each : partitions) consumer.seek(each, next.get(each.partition()));
+            for (TopicPartition each : partitions) consumer.seek(each, next(each));
             if (wanted == null) consumer.assignAdded(topic, partitions.size());
         } catch (RuntimeException | Error e) {
             reader.close();
             throw e;
         }
+    }
+
+    private void lookUpEnds() {
+        AdminOffsets offsets = call.caller().admin().offsets();
+        // The high watermarks are read before the last stable offsets, so that new records do not seem held back by a
+        // transaction.
+        Map<TopicPartition, Long> written = offsets.at(partitions, AdminOffsets.LATEST);
+        ends = offsets.at(partitions.stream().collect(Collectors.toMap(each -> each, _ -> AdminOffsets.LATEST)),
+                COMMITTED);
+        heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
+        areEndsInherited = false;
+    }
+
+    private Map<TopicPartition, Long> lookUpStarts() {
+        lookedUpNanos = System.nanoTime();
+        return call.caller().admin().offsets().at(partitions, AdminOffsets.EARLIEST);
+    }
+
+    /// Lets go of the request.
+    ///
+    /// @return whether another request can go on at the cursor
+    boolean rest() {
+        call = null;
+        return !isAhead;
+    }
+
+    /// As [RecordReader#idleBytes].
+    long restingBytes() {
+        return reader.idleBytes();
+    }
+
+    /// Goes on for a request that has this reading's cursor.
+    ///
+    /// @return false if the topic has changed, so that the request needs a reading of its own
+    boolean resume(ProxyCall later) {
+        call = later;
+        var known = MetadataRoutes.readableTopic(call);
+        if (reader.hasFailed() || !known.topicId().equals(topicId) || known.partitions().size() != partitionCount) {
+            return false;
+        }
+        for (Progress each : progress.values()) each.began = each.next;
+        areEndsInherited = true;
+        if (!hasReachedEnds() && System.nanoTime() - lookedUpNanos < LOOKUP_TRUST_NANOS) return true;
+        lookUpEnds();
+        Map<TopicPartition, Long> starts = lookUpStarts();
+        return partitions.stream().allMatch(it -> next(it) >= starts.get(it) && next(it) <= ends.get(it).offset());
+    }
+
+    /// The offset at which a partition is read on.
+    long next(TopicPartition partition) {
+        return progress.get(partition.partition()).next;
     }
 
     private List<TopicPartition> partitions(int count, String wanted) {
@@ -89,15 +150,15 @@ final class TopicReading implements AutoCloseable {
                 + " with partition=0,1,2");
     }
 
-    private void begin(List<TopicPartition> partitions, String from) {
+    private void begin(String from) {
         ClusterAdmin admin = call.caller().admin();
         if (from.equals("latest")) {
-            for (TopicPartition each : partitions) next.put(each.partition(), ends.get(each).offset());
+            ends.forEach((partition, end) -> progress.put(partition.partition(), new Progress(end.offset())));
             return;
         }
         boolean isOffset = from.matches(Digits.LONG);
         Map<Integer, Long> cursor = isOffset || from.equals("earliest") ? Map.of() : parse(from);
-        Map<TopicPartition, Long> firsts = admin.offsets().at(partitions, AdminOffsets.EARLIEST);
+        Map<TopicPartition, Long> firsts = lookUpStarts();
         for (TopicPartition each : partitions) {
             long offset = isOffset ? Long.parseLong(from) : cursor.getOrDefault(each.partition(), 0L);
             // Between the last stable offset and the end of the log are the records of open transactions.
@@ -105,7 +166,7 @@ final class TopicReading implements AutoCloseable {
                     && offset > admin.offsets().at(List.of(each), AdminOffsets.LATEST).get(each)) {
                 throw beyondTheEnd(each, offset);
             }
-            next.put(each.partition(), Math.max(offset, firsts.get(each)));
+            progress.put(each.partition(), new Progress(Math.max(offset, firsts.get(each))));
         }
     }
 
@@ -140,28 +201,49 @@ final class TopicReading implements AutoCloseable {
         return offsets;
     }
 
-    /// Returns the next record, or null if none comes in time. Call [#pass] when the record is dealt with.
-    Read poll(Duration timeout) {
-        Read read = reader.next(timeout);
-        if (read != null) {
-            checkNotRewound(new TopicPartition(topic, read.record().partition()), read.record().offset());
-            return read;
-        }
+    /// Hands out the records that are here, or waits for some. The taker calls [#pass] for each that it has dealt with.
+    /// After one that it has not, it gets no more.
+    ///
+    /// @return false if none came in time
+    boolean poll(Duration timeout, java.util.function.Consumer<Read> taker) {
+        int count = call.http().withPresentToken(() -> reader.poll(timeout, read -> {
+            if (isAhead) return;
+            isAhead = true;
+            checkNotRewound(read.record().partition(), read.record().offset());
+            taker.accept(read);
+        }));
+        if (count > 0) return true;
         // The consumer also moves over transaction markers and aborted records.
         reader.consumer().positions().forEach((partition, at) -> {
-            checkNotRewound(partition, at.offset());
-            next.put(partition.partition(), at.offset());
+            checkNotRewound(partition.partition(), at.offset());
+            progressOf(partition.partition()).next = at.offset();
         });
-        return null;
+        return false;
+    }
+
+    /// As [RecordReader#endPoll].
+    void endPoll() {
+        reader.endPoll();
+    }
+
+    /// A partition that was added meanwhile is read from its beginning.
+    private Progress progressOf(int partition) {
+        if (partition != lastPartition) {
+            lastPartition = partition;
+            lastProgress = progress.computeIfAbsent(partition, _ -> new Progress(0));
+        }
+        return lastProgress;
     }
 
     /// Fails if the consumer was reset to before its starting offset, as happens when an isolated leader reports a
     /// newer offset as out of range. The reset is accepted only if the topic was deleted and created again.
-    private void checkNotRewound(TopicPartition partition, long offset) {
-        long first = began.getOrDefault(partition.partition(), 0L);
+    private void checkNotRewound(int partition, long offset) {
+        long first = progressOf(partition).began;
         if (offset >= first) return;
-        if (MetadataRoutes.topic(call).topicId().equals(topicId)) throw notServed(partition, first);
-        began.clear();
+        if (MetadataRoutes.topic(call).topicId().equals(topicId)) {
+            throw notServed(new TopicPartition(topic, partition), first);
+        }
+        for (Progress each : progress.values()) each.began = 0;
     }
 
     /// Charges the memory for converting the most recently polled record.
@@ -170,25 +252,31 @@ final class TopicReading implements AutoCloseable {
     }
 
     void pass(Received record) {
-        next.put(record.partition(), record.offset() + 1);
+        progressOf(record.partition()).next = record.offset() + 1;
+        isAhead = false;
     }
 
     /// Whether everything was read that the topic held when the request began.
     boolean isAtEnd() {
-        for (var each : ends.entrySet()) {
-            if (next.get(each.getKey().partition()) < each.getValue().offset()) return false;
-        }
+        if (areEndsInherited && hasReachedEnds()) lookUpEnds();
+        return hasReachedEnds();
+    }
+
+    private boolean hasReachedEnds() {
+        for (TopicPartition each : partitions) if (next(each) < ends.get(each).offset()) return false;
         return true;
     }
 
-    /// How many offsets an open transaction kept from readers when the request began.
+    /// How many offsets an open transaction kept from readers when the ends were looked up.
     long heldBack() {
         return heldBack;
     }
 
     String cursor() {
-        return next.entrySet().stream().map(each -> each.getKey() + ":" + each.getValue())
-                .collect(Collectors.joining(","));
+        var cursor = new StringBuilder();
+        progress.forEach((partition, at) ->
+                cursor.append(cursor.isEmpty() ? "" : ",").append(partition).append(':').append(at.next));
+        return cursor.toString();
     }
 
     @Override

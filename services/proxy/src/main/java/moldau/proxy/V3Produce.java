@@ -1,32 +1,43 @@
 package moldau.proxy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import moldau.client.Event;
 import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
 import moldau.records.format.JsonSpelling;
-import moldau.records.json.PlainJson;
 import moldau.records.subject.SchemaType;
 import moldau.registry.rest.RegistryClient;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// One produce request of Confluent's API v3. Each record gets a report of its own, in the order of the records.
 final class V3Produce {
     private static final List<String> SCHEMA_FIELDS =
             List.of("subject", "subject_name_strategy", "schema_id", "schema_version", "schema");
+    private static final Pattern NEGATIVE = Pattern.compile("-\\d+");
+    private static final JsonFactory JSON = JsonFactory.builder().rootValueSeparator((String) null).build();
+    /// While more of a stream has arrived, its records are gathered until they are charged with this much memory, and
+    /// at most a small part of what is free. They then share their batches.
+    private static final long GATHERED_BYTES_MAX = 4 << 20;
+    private static final int GATHERED_DIVISOR = 16;
     private static final int BATCH_ENTRIES_MAX = 1_000;
     private static final int ID_LENGTH_MAX = 80;
     private static final int SCHEMAS_MAX = 16;
@@ -34,14 +45,31 @@ final class V3Produce {
     /// every few records of a long body would wait for a timeout of their own.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /// A serialized key or value, with its fields for the response.
-    private record Part(byte[] bytes, Map<String, Object> report) {}
+    /// A serialized key or value.
+    ///
+    /// @param type null if the record does not have this part
+    /// @param subject null without a schema
+    private record Part(byte[] bytes, String type, Subject subject) {
+        static final Part ABSENT = new Part(null, null, null);
+
+        void report(JsonGenerator json, String name) {
+            if (type == null) return;
+            json.writeObjectPropertyStart(name).writeStringProperty("type", type);
+            if (subject != null) {
+                json.writeStringProperty("subject", subject.name).writeNumberProperty("schema_id", subject.schema.id())
+                        .writeNumberProperty("schema_version", subject.schema.version().version());
+            }
+            json.writeNumberProperty("size", bytes == null ? 0 : bytes.length).writeEndObject();
+        }
+    }
 
     /// @param schema null if the subject does not exist and the request needs no schema
     private record Subject(String name, RegisteredSchema schema) {}
 
     /// @param failure null if the record was passed on to be sent
     private record Pending(Part key, Part value, ProxyError failure) {}
+
+    private record Outcome(Pending record, Result result) {}
 
     private final ProxyCall call;
     private final String clusterId;
@@ -51,6 +79,9 @@ final class V3Produce {
     /// The error with which records are rejected until `pausedUntilNanos`, or null if nothing has failed.
     private ProxyError paused;
     private long pausedUntilNanos;
+    /// The last time that was reported, and its text. Records that follow each other mostly have the same.
+    private long reportedMs;
+    private String reportedTime;
 
     V3Produce(ProxyCall call, String clusterId, boolean createsTopics) {
         if (!clusterId.equals(call.http().part("cluster"))) {
@@ -91,10 +122,13 @@ final class V3Produce {
                 isOver = true;
             }
             if (!pending.isEmpty()) {
-                var lines = new StringBuilder();
-                for (Map<String, Object> each : send()) lines.append(PlainJson.write(each)).append("\r\n");
+                if (!isOver && mayGatherMore() && in.available() > 0) {
+                    objectBeganNanos = System.nanoTime();
+                    continue;
+                }
+                byte[] lines = lines(send());
                 if (out == null) out = call.http().stream(ProxyCall.JSON);
-                out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
+                out.write(lines);
                 objectBeganNanos = System.nanoTime();
             }
             call.charge().shrinkTo(ownBytes + (long) frames.unfinishedBytes() * BodyLimits.COPIES);
@@ -102,8 +136,25 @@ final class V3Produce {
         out.close();
     }
 
+    private boolean mayGatherMore() {
+        return call.charge().held() < Math.min(GATHERED_BYTES_MAX, call.charge().available() / GATHERED_DIVISOR);
+    }
+
+    private byte[] lines(List<Outcome> outcomes) {
+        var lines = new ByteArrayOutputStream(outcomes.size() * BodyLimits.BYTES_PER_RECORD);
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), lines)) {
+            for (Outcome each : outcomes) {
+                json.writeStartObject();
+                if (each.result.failure() == null) json.writeNumberProperty("error_code", 200);
+                report(json, each);
+                json.writeEndObject().writeRaw("\r\n");
+            }
+        }
+        return lines.toByteArray();
+    }
+
     void batch() throws IOException, InterruptedException {
-        var ids = new ArrayList<String>();
+        var ids = new LinkedHashSet<String>();
         call.members().only("entries").required("entries").eachItem(each -> {
             if (ids.size() == BATCH_ENTRIES_MAX) {
                 throw new ProxyError(ProxyError.INVALID_BATCH, "a batch may have at most " + ids.size() + " entries");
@@ -118,14 +169,43 @@ final class V3Produce {
             add(() -> entry);
         });
         if (ids.isEmpty()) throw new ProxyError(ProxyError.INVALID_BATCH, "the array entries is empty");
-        var successes = new ArrayList<Object>();
-        var failures = new ArrayList<Object>();
-        Iterator<String> id = ids.iterator();
-        for (Map<String, Object> each : send()) {
-            each.put("id", id.next());
-            (each.remove("error_code", 200) ? successes : failures).add(each);
+        List<Outcome> outcomes = send();
+        call.http().json(207, ProxyCall.responseType(call.http()), json -> {
+            json.writeStartObject();
+            reportEntries(json.writeName("successes"), outcomes, ids, true);
+            reportEntries(json.writeName("failures"), outcomes, ids, false);
+            json.writeEndObject().writeRaw('\n');
+        });
+    }
+
+    /// @param ofWritten whether to list the entries that were written, or the others
+    private void reportEntries(JsonGenerator json, List<Outcome> outcomes, Set<String> ids, boolean ofWritten) {
+        json.writeStartArray();
+        Iterator<Outcome> inOrder = outcomes.iterator();
+        for (String id : ids) {
+            Outcome outcome = inOrder.next();
+            if ((outcome.result.failure() == null) != ofWritten) continue;
+            report(json.writeStartObject(), outcome);
+            json.writeStringProperty("id", id).writeEndObject();
         }
-        ProxyCall.reply(call.http(), 207, PlainJson.object("successes", successes, "failures", failures));
+        json.writeEndArray();
+    }
+
+    private void report(JsonGenerator json, Outcome outcome) {
+        Result result = outcome.result;
+        if (result.failure() instanceof ProxyError failure) {
+            json.writeNumberProperty("error_code", failure.code()).writeStringProperty("message", failure.getMessage());
+            return;
+        }
+        if (reportedTime == null || reportedMs != result.timestampMs()) {
+            reportedMs = result.timestampMs();
+            reportedTime = Instant.ofEpochMilli(reportedMs).toString();
+        }
+        json.writeStringProperty("cluster_id", clusterId).writeStringProperty("topic_name", call.topic())
+                .writeNumberProperty("partition_id", result.partition()).writeNumberProperty("offset", result.offset())
+                .writeStringProperty("timestamp", reportedTime);
+        outcome.record.key.report(json, "key");
+        outcome.record.value.report(json, "value");
     }
 
     private void add(Supplier<Members> reading) {
@@ -134,7 +214,7 @@ final class V3Produce {
         try {
             if (paused != null && System.nanoTime() - pausedUntilNanos < 0) throw paused;
             Members record = reading.get().only("id", "partition_id", "headers", "key", "value", "timestamp");
-            if (record.text("partition_id", "").matches("-\\d+")) {
+            if (record.has("partition_id") && NEGATIVE.matcher(record.text("partition_id", "")).matches()) {
                 throw new ProxyError(ProxyError.NO_PARTITION, "partition_id must not be negative");
             }
             Part key = part(record, "key");
@@ -163,10 +243,11 @@ final class V3Produce {
 
     /// @param name `key` or `value`
     private Part part(Members record, String name) {
-        if (!record.has(name)) return new Part(null, null);
+        if (!record.has(name)) return Part.ABSENT;
         Members part = record.get(name).members()
                 .only("type", "data", "subject", "subject_name_strategy", "schema_id", "schema_version", "schema");
-        boolean namesSchema = SCHEMA_FIELDS.stream().anyMatch(part::has);
+        boolean namesSchema = false;
+        for (String each : SCHEMA_FIELDS) namesSchema |= part.has(each);
         EmbeddedFormat format =
                 part.has("type") ? EmbeddedFormat.named(part.text("type", ""), ProxyError.BAD_REQUEST) : null;
         if (format != null && format.schemaType == null) {
@@ -177,15 +258,12 @@ final class V3Produce {
         RegisteredSchema schema = subject.schema;
         if (schema == null) return withoutSchema(part, EmbeddedFormat.JSON);
         byte[] bytes = schema.encode(part.get("data"), JsonSpelling.STANDARD, call.charge());
-        return new Part(bytes, PlainJson.object("type", schema.type().equals("JSON") ? "JSONSCHEMA" : schema.type(),
-                "subject", subject.name, "schema_id", schema.id(), "schema_version", schema.version().version(),
-                "size", bytes == null ? 0 : bytes.length));
+        return new Part(bytes, schema.type().equals("JSON") ? "JSONSCHEMA" : schema.type(), subject);
     }
 
     private static Part withoutSchema(Members part, EmbeddedFormat format) {
-        byte[] bytes = format.bytes(part.get("data"));
-        return new Part(bytes, PlainJson.object("type", format == EmbeddedFormat.TEXT ? "STRING" : format.name(),
-                "size", bytes == null ? 0 : bytes.length));
+        String type = format == EmbeddedFormat.TEXT ? "STRING" : format.name();
+        return new Part(format.bytes(part.get("data")), type, null);
     }
 
     /// @param format null if the request names none
@@ -214,21 +292,16 @@ final class V3Produce {
         });
     }
 
-    private List<Map<String, Object>> send() throws InterruptedException {
+    private List<Outcome> send() throws InterruptedException {
         Iterator<Result> results = write.send().iterator();
-        var reports = new ArrayList<Map<String, Object>>();
+        var outcomes = new ArrayList<Outcome>(pending.size());
         for (Pending each : pending) {
             Result result = each.failure == null ? results.next() : Result.failed(each.failure);
             if (each.failure == null) pauseIfUnavailable(result.failure());
-            reports.add(result.failure() != null
-                    ? PlainJson.object("error_code", result.failure().code(), "message", result.failure().getMessage())
-                    : PlainJson.object("error_code", 200, "cluster_id", clusterId, "topic_name", call.topic(),
-                            "partition_id", result.partition(), "offset", result.offset(),
-                            "timestamp", Instant.ofEpochMilli(result.timestampMs()),
-                            "key", each.key.report, "value", each.value.report));
+            outcomes.add(new Outcome(each, result));
         }
         pending.clear();
         schemas.clear();
-        return reports;
+        return outcomes;
     }
 }

@@ -66,7 +66,7 @@ class RequestBodiesTest {
         assertRefused("line 1 is not valid UTF-8; save it as UTF-8, or name its charset in Content-Type",
                 "{}".getBytes(UTF_16));
         assertRefused("line 1 is not valid JSON", "{}".getBytes(UTF_16LE));
-        assertRefused("line 1 is not valid JSON", "[".repeat(100_000).getBytes(UTF_8));
+        assertRefused("line 1 exceeds the limit for the nesting of JSON", "[".repeat(100_000).getBytes(UTF_8));
     }
 
     @Test

@@ -10,10 +10,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -96,6 +99,52 @@ class RestProxyTest {
         user.get(topic + "/records?offset=1:4").expect(416);
         user.get(topic + "/records?partition=2").expect(404);
         user.get(topic + "/records?partition=1&format=json").expect(406);
+    }
+
+    private static String numbers(int from, int to) {
+        return IntStream.range(from, to).mapToObj(Integer::toString).collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void pagesThatFollowEachOtherHaveEachRecordOnceAndSeeWhatIsAdded() throws IOException {
+        String topic = create("paged", 3);
+        for (int i = 0; i < 3; i++) user.post(topic + "?partition=" + i, numbers(300 * i, 300 * i + 300)).expect(200);
+        var seen = new ArrayList<Integer>();
+        Reply page = user.get(topic + "/records?limit=70").expect(200);
+        user.post(topic, numbers(900, 1_000)).expect(200);
+
+        while (true) {
+            List<?> records = (List<?>) page.at("records");
+            for (Object each : records) seen.add(((Number) ((Map<?, ?>) each).get("value")).intValue());
+            if ((Boolean) page.at("end")) break;
+            assertEquals(70, records.size());
+            page = user.get(topic + "/records?limit=70&offset=" + page.at("next")).expect(200);
+        }
+
+        assertEquals(IntStream.range(0, 1_000).boxed().toList(), seen.stream().sorted().toList());
+    }
+
+    @Test
+    void theNextPageHasNothingThatWasDeletedMeanwhile() throws IOException {
+        String topic = create("fleeting", 1);
+        user.post(topic, numbers(0, 10)).expect(200);
+        assertEquals("[0]", user.get(topic + "/records?limit=1").column("value", "records"));
+
+        admin.topics().delete("fleeting");
+        user.post(create("fleeting", 1), numbers(10, 20)).expect(200);
+
+        assertEquals("[11]", user.get(topic + "/records?limit=1&offset=0:1").column("value", "records"));
+    }
+
+    @Test
+    void aLargeRequestIsNotCutIntoSmallBatches() throws IOException {
+        admin.topics().create(new TopicSpec("bulk", 3, (short) 1, Map.of()), false);
+        String line = "'" + "x".repeat(10_000) + "'\n";
+
+        Reply reply = user.post("/topics/bulk", line.repeat(40)).expect(200);
+
+        // Records without a key go to another partition whenever a batch is full.
+        assertEquals("39", reply.text("offsets", 39, "offset"));
     }
 
     @Test

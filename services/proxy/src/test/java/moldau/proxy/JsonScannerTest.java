@@ -3,20 +3,32 @@ package moldau.proxy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.StringJoiner;
+import java.util.function.IntFunction;
+import moldau.base.Utf8Text;
+import moldau.base.failure.InputLimit;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
-/// Writes random JSON of known parts, and expects to find exactly those parts again.
-class JsonBoundsTest {
+/// Writes random JSON of known parts, and expects to find exactly those parts again. Jackson says what
+/// is valid.
+class JsonScannerTest {
+    private static final JsonFactory JSON = new JsonFactory();
     private static final List<String> SPACES = List.of("", "", "", " ", "\t", "\r\n ");
     private static final List<String> SCALARS =
-            List.of("0", "-0", "-12", "1.50", "2e3", "1E-2", "true", "false", "null");
+            List.of("0", "-0", "-12", "1.50", "2e3", "1E-2", "-0.0", "0.00", "0.001", "0.00099", "9999999.5",
+                    "10000000.5", "7.0", "0.1000000000000000055", "true", "false", "null");
     /// Pieces of strings as JSON spells them, each followed by what it means.
     private static final List<String> PIECES = List.of("a", "a", "long plain text", "long plain text", "é", "é",
             "😀", "😀", "}", "}", "]", "]", "{[", "{[", ",: ", ",: ", "\\\"", "\"", "\\\\", "\\", "\\n", "\n",
@@ -43,6 +55,41 @@ class JsonBoundsTest {
         }
     }
 
+    @Test
+    void damagedJsonIsValidExactlyIfJacksonTakesIt() {
+        byte[] damage = "\"\\{}[],:-+.eE019tfnu/ \n\t\0\u001f\u007fx".getBytes(UTF_8);
+        for (int i = 0; i < 30_000; i++) {
+            byte[] json = (space() + value(2).json + space()).getBytes(UTF_8);
+            int at = random.nextInt(json.length);
+            if (random.nextInt(5) == 0) json = Arrays.copyOf(json, at);
+            else json[at] = damage[random.nextInt(damage.length)];
+            if (!Utf8Text.isValid(json)) continue;
+            String text = new String(json, UTF_8);
+            assertEquals(isTakenByJackson(text), new JsonScanner(json).isOneValue(), text);
+        }
+    }
+
+    private static boolean isTakenByJackson(String text) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
+            return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
+        } catch (JacksonException _) {
+            return false;
+        }
+    }
+
+    @Test
+    void eachLimitOfJsonIsRefusedByItsName() {
+        Map<InputLimit, IntFunction<String>> inputs = Map.of(
+                InputLimit.JSON_DEPTH, count -> "[".repeat(count) + "]".repeat(count),
+                InputLimit.JSON_NAME, count -> "{\"" + "é".repeat(count) + "\":1}",
+                InputLimit.JSON_NUMBER, count -> "-1." + "7".repeat(count - 1));
+        inputs.forEach((limit, input) -> {
+            assertEquals(input.apply(limit.max()), slice(input.apply(limit.max())).toString());
+            assertEquals(limit.refusal("line 1"),
+                    assertThrows(ProxyError.class, () -> slice(input.apply(limit.max() + 1))).getMessage());
+        });
+    }
+
     private static JsonSlice slice(String json) {
         return JsonSlice.of(json.getBytes(UTF_8));
     }
@@ -59,7 +106,8 @@ class JsonBoundsTest {
         if (expected.meaning instanceof Map<?, ?> fields) {
             JsonSlice.Members members = found.members();
             assertEquals(fields.keySet(), members.all().keySet());
-            assertEquals(fields.isEmpty() ? "" : fields.keySet().iterator().next(), found.firstName());
+            String first = fields.isEmpty() ? "" : (String) fields.keySet().iterator().next();
+            assertEquals(!fields.isEmpty(), found.beginsWithOneOf("missing", first));
             assertEquals(JsonSlice.NULL, found.field("missing"));
             fields.forEach((name, value) -> {
                 assertParts((Written) value, members.get((String) name));
