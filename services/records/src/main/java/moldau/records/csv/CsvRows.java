@@ -20,7 +20,8 @@ final class CsvRows implements Closeable {
     private static final int BLOCK_CHARS = 4 << 10;
     /// FastCSV tells a full buffer from a misplaced quote only by its message.
     private static final String FULL_BUFFER = "The maximum buffer size";
-    private static final String QUOTING = "a cell with quotes begins and ends with \", and each \" within it is doubled";
+    private static final String QUOTING =
+            "a cell with quotes begins and ends with \", and each \" within it is doubled";
     /// Unicode reserves this code, so that no text has it.
     private static final char NO_SEPARATOR = '\uffff';
 
