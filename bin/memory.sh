@@ -87,8 +87,6 @@ elastic_options() { # HEAP_MB
   # The serial collector lets garbage fill its old generation up to the largest heap. With survivor spaces of the usual
   # size, one response of a fetch would not fit them, and each would end there.
   [[ $GIVEN == *SurvivorRatio* ]] || COLLECTOR+=(-XX:SurvivorRatio=3)
-  # By default it would keep more than three times what is in use.
-  [[ $GIVEN == *HeapFreeRatio* ]] || COLLECTOR+=(-XX:MaxHeapFreeRatio=50)
   # The serial collector would need four such collections, and G1 would stop the process for one.
   [[ $GIVEN == *ShrinkHeapInSteps* ]] || args+=(-XX:-ShrinkHeapInSteps)
   [[ $GIVEN == *ExplicitGCInvokesConcurrent* ]] || args+=(-XX:+ExplicitGCInvokesConcurrent)

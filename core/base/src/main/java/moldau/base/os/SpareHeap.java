@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 /// it collects all of it, and a quiet process never gives it a reason to. So this asks for one collection when the heap
 /// has grown and the process has been quiet for a while. It is for a JVM that is Moldau's own.
 public final class SpareHeap {
+    private static final String FREE_PERCENT_MAX = "MaxHeapFreeRatio";
     private static final long LOOK_MS = 5_000;
     private static final int QUIET_LOOKS_MIN = 3;
     /// A heap that has grown by less than this, or by less than a quarter, is not worth a collection.
@@ -45,7 +46,7 @@ public final class SpareHeap {
             public void run() {
                 if (heap == null) heap = new SpareHeap(!collectsConcurrently(), new Usage(startBytes, 0, 0));
                 if (!heap.isDue(usage())) return;
-                System.gc();
+                shrink();
                 heap.collected(Runtime.getRuntime().totalMemory());
             }
         }).start();
@@ -65,6 +66,19 @@ public final class SpareHeap {
     /// What a collection has left is in use, so only further growth makes another one due.
     void collected(long heapBytes) {
         settledBytes = heapBytes;
+    }
+
+    /// A collector would keep over three times what is in use, which suits a busy process. So this collection alone
+    /// leaves only the free room without which the heap would grow again.
+    private static void shrink() {
+        var vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String usual = vm.getVMOption(FREE_PERCENT_MAX).getValue();
+        vm.setVMOption(FREE_PERCENT_MAX, vm.getVMOption("MinHeapFreeRatio").getValue());
+        try {
+            System.gc();
+        } finally {
+            vm.setVMOption(FREE_PERCENT_MAX, usual);
+        }
     }
 
     private static Usage usage() {
