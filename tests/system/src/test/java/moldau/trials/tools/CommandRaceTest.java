@@ -47,8 +47,9 @@ class CommandRaceTest {
     private List<String> race(String... options) throws Exception {
         var words = new ArrayList<>(List.of("race", "--rounds", "1", "--records", "3000", "--out", out().toString()));
         words.addAll(List.of(options));
-        Process race = new ProcessBuilder(JavaCommand.tool(words.toArray(String[]::new))).redirectErrorStream(true)
-                .start();
+        // Without the launcher, the commands get the race's class path, which must have DuckDB for that reason.
+        Process race = new ProcessBuilder(JavaCommand.withTables(List.of(), words.toArray(String[]::new)))
+                .redirectErrorStream(true).start();
         String said = String.join("\n", race.inputReader().lines().toList());
 
         assertEquals(0, race.waitFor(), said);

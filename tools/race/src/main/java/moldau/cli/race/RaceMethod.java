@@ -58,9 +58,9 @@ final class RaceMethod {
     static List<String> ofCommands(int rounds, Map<CommandPeer, String> versions) {
         List<String> peers = versions.entrySet().stream().map(each -> each.getKey().text + " " + each.getValue())
                 .toList();
-        return List.of("Commands run " + rounds + " rounds, each with new records in a topic of three partitions. The"
-                        + " table gives the median, minimum and maximum, and a ratio is Moldau's figure divided by the"
-                        + " other programs'.",
+        return List.of("Each round of the commands has new records, in a topic of three partitions. The table gives"
+                        + " the median, minimum and maximum of " + rounds + ", and a ratio is Moldau's figure divided"
+                        + " by the other programs'.",
                 "CPU is that of all processes of a command, with their start, the kernel and JIT compilation. The node"
                         + " counts only for the REST proxy, on both sides and without JIT compilation.",
                 "DuckDB reads a file where Moldau reads a topic, and fastavro encodes Avro without sending it.",
