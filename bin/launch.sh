@@ -108,14 +108,17 @@ progress() {
 CACHE_MODULES='--add-modules=jdk.management.agent --add-exports=jdk.management.agent/jdk.internal.agent=ALL-UNNAMED'
 
 # The AOT caches: classes loaded and linked beforehand, one for a server and one for every other command,
-# which should not map a broker to print three lines. They belong to one JDK build and these jars; the JVM
-# ignores one that does not fit, and we start a little slower.
+# which should not map a broker to print three lines. They belong to one JDK build and these jars. Java 25 would run
+# the old classes of a cache whose jars have been replaced, so CACHE is empty then, and we start a little slower.
 find_cache() { # [COMMAND]
-  local role=${MOLDAU_ROLE:-tool}
+  local role=${MOLDAU_ROLE:-tool} jar
   # Formatting a directory takes a server's classes.
   [ "${1:-}" != kafka-storage ] || role=server
   CACHE=$LIB/moldau-$role-$JDK_BUILD.aot
-  if { [ -e "$CACHE" ] && [ ! "$LIB/.built" -nt "$CACHE" ]; } || [ -n "${MOLDAU_LIB:-}" ]; then return; fi
+  for jar in "$LIB"/*.jar; do
+    [ ! "$jar" -nt "$CACHE" ] || CACHE=
+  done
+  if [ -e "$CACHE" ] || [ -n "${MOLDAU_LIB:-}" ]; then return; fi
   # After a build by Maven, with another JDK, or at a distribution's first run, the caches are made beside this command.
   # A training takes seconds, so a much older marker was left by one that was killed.
   if [ -w "$LIB" ] && [ -z "$(find "$LIB/.training" -mmin -15 2> /dev/null)" ]; then
@@ -133,9 +136,10 @@ train() (
   # Cached adapters are machine code for this processor, and can crash the JVM once the installation runs on another.
   flags+=' -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching'
   : > "$LIB/.training"
+  # The commands' cache gets no method profiles. Those of a short tour would keep hot methods from being optimized.
   "$JDK/bin/java" -XX:AOTCacheOutput="$server.new" $flags -Xmx512m \
     -cp "$LIB/moldau-cli.jar" moldau.cli.Main train \
-    "$JDK/bin/java" -XX:AOTCacheOutput="$tool.new" $flags -Xmx256m -XX:TieredStopAtLevel=1 \
+    "$JDK/bin/java" -XX:AOTCacheOutput="$tool.new" $flags -Xmx256m -XX:TieredStopAtLevel=1 -XX:-AOTRecordTraining \
     -cp "$LIB/moldau-cli.jar" moldau.cli.Main tour > "$log" 2>&1 \
     && mv -f "$server.new" "$server" && mv -f "$tool.new" "$tool" && rm -f "$log"
   rm -f "$server.new" "$tool.new" "$LIB/.training"
@@ -244,7 +248,8 @@ launch() {
   # The optimizing compiler pays in a node, and in the commands that may handle millions of records.
   if [ "${1:-}" = sql ]; then find_duckdb; more_jars=":$DUCKDB/*"
   elif [ "${1:-}" = table ]; then find_duckdb; more_jars=":$DUCKDB/*:$LIB/tables/*"
-  elif [ "${MOLDAU_ROLE:-}" != server ] && [[ ! ${1:-} =~ ^(analytics|console|produce|consume|replay)$ ]]; then
+  elif [ "${MOLDAU_ROLE:-}" != server ] \
+      && [[ ! ${1:-} =~ ^(analytics|console|produce|consume|replay|backup|restore)$ ]]; then
     args+=(-XX:TieredStopAtLevel=1)
   fi
   # A node that restarts may have a new address. Java would remember the old one for 30 seconds, and a missing one for 10.
