@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,22 @@ class JvmOptionsTest {
         String output = run("tool", variables, "! '" + SCRIPT.resolveSibling("kafka-storage.sh") + "' random-uuid");
 
         assertTrue(output.lines().anyMatch(line -> line.contains("stdout") && line.contains("aot*=off")), output);
+    }
+
+    /// Java 25 does not notice that itself, and would run the classes of the jar that has been replaced.
+    @Test
+    void aCacheThatIsOlderThanAJarIsNotUsed() throws Exception {
+        String cache = "moldau-tool-" + Runtime.version() + ".aot";
+        write(cache, "");
+        write("moldau-client.jar", "");
+        var variables = Map.of("MOLDAU_LIB", root.toString(), "JAVA_HOME", System.getProperty("java.home"));
+        String find = ". '" + SCRIPT.resolveSibling("launch.sh") + "'; find_jdk; find_lib; find_cache; echo \"$CACHE\"";
+
+        Files.setLastModifiedTime(root.resolve("moldau-client.jar"), FileTime.fromMillis(0));
+        assertEquals(root.resolve(cache).toString(), run("tool", variables, find).strip());
+        Files.setLastModifiedTime(root.resolve("moldau-client.jar"), FileTime.from(Instant.now()));
+        Files.setLastModifiedTime(root.resolve(cache), FileTime.fromMillis(0));
+        assertEquals("", run("tool", variables, find).strip());
     }
 
     @ParameterizedTest

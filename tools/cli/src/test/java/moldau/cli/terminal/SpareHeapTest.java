@@ -1,8 +1,8 @@
-package moldau.base.os;
+package moldau.cli.terminal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import moldau.base.os.SpareHeap.Usage;
+import moldau.cli.terminal.SpareHeap.Usage;
 import org.junit.jupiter.api.Test;
 
 class SpareHeapTest {

@@ -1,10 +1,12 @@
-package moldau.base.os;
+package moldau.cli.terminal;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import moldau.base.os.JobGuard;
+import moldau.base.os.Periodic;
 
 /// Gives the heap that a burst of work has taken back to the operating system. A collector shrinks the heap only when
 /// it collects all of it, and a quiet process never gives it a reason to. So this asks for one collection when the heap
