@@ -177,6 +177,11 @@ split_duckdb() { # ABSOLUTE_PATH_OF_JAR DIRECTORY [ARCHITECTURE]
 # slower (docs/internals/profiles.md).
 JAVA_FLAGS='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea:moldau... -XX:+UseCompactObjectHeaders -XX:MaxInlineLevel=4'
 
+# A command may have one record or millions. With six times the usual thresholds, the optimizing compiler leaves alone
+# what only the start runs. The way of a record is a deep chain of small methods, which gains from more inlining.
+RECORDS_FLAGS=(-XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3600 -XX:Tier4CompileThreshold=90000
+  -XX:Tier4BackEdgeThreshold=240000 -XX:MaxInlineLevel=9)
+
 # Without a locale (cron, services, containers) Java would take what is not ASCII in arguments and file
 # names for damaged. Only that is changed: dates and numbers stay as they are.
 find_letters() {
@@ -245,13 +250,16 @@ launch() {
   esac
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
-  # The optimizing compiler pays in a node, and in the commands that may handle millions of records.
-  if [ "${1:-}" = sql ]; then find_duckdb; more_jars=":$DUCKDB/*"
-  elif [ "${1:-}" = table ]; then find_duckdb; more_jars=":$DUCKDB/*:$LIB/tables/*"
-  elif [ "${MOLDAU_ROLE:-}" != server ] \
-      && [[ ! ${1:-} =~ ^(analytics|console|produce|consume|replay|backup|restore)$ ]]; then
-    args+=(-XX:TieredStopAtLevel=1)
-  fi
+  case ${1:-} in
+    sql) find_duckdb; more_jars=":$DUCKDB/*" ;;
+    table) find_duckdb; more_jars=":$DUCKDB/*:$LIB/tables/*" ;;
+  esac
+  # The optimizing compiler pays in a node, in a service, and in the commands that may handle millions of records.
+  case ${1:-} in
+    analytics | console | table) ;;
+    produce | consume | replay | backup | restore | sql) args+=("${RECORDS_FLAGS[@]}") ;;
+    *) [ "${MOLDAU_ROLE:-}" = server ] || args+=(-XX:TieredStopAtLevel=1) ;;
+  esac
   # A node that restarts may have a new address. Java would remember the old one for 30 seconds, and a missing one for 10.
   [ "${MOLDAU_ROLE:-}" != server ] || args+=(-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1)
   # Web analytics keeps its state stores on the heap.

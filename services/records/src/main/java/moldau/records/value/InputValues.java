@@ -38,9 +38,10 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
     private static final LocalDate SHEET_EPOCH = LocalDate.of(1899, 12, 30);
     private static final int SHEET_YEAR_MIN = 2000;
     private static final int SHEET_YEAR_MAX = 2039;
-    private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(LocalDate.of(9999, 12, 31).toEpochDay());
+    /// This is no `BigDecimal`, because loading that class would delay the start of every `produce`.
+    private static final long DAYS_MAX = LocalDate.of(9999, 12, 31).toEpochDay();
     /// Databases use this number of days for an infinite date.
-    private static final BigDecimal NEVER = BigDecimal.valueOf(Integer.MAX_VALUE);
+    private static final long NEVER = Integer.MAX_VALUE;
 
     /// @param value as [moldau.records.json.PlainJson] represents values
     /// @return the value with ISO 8601 in place of other spellings, and of the numbers whose unit is given. What
@@ -193,10 +194,11 @@ public record InputValues(EpochUnit unit, ZoneId zone, boolean isOfFile) {
     }
 
     private Object date(BigDecimal number) {
-        if (number.abs().compareTo(NEVER) == 0 || number.compareTo(NEVER.add(BigDecimal.ONE).negate()) == 0) {
+        if (number.abs().compareTo(BigDecimal.valueOf(NEVER)) == 0
+                || number.compareTo(BigDecimal.valueOf(-NEVER - 1)) == 0) {
             return number;
         }
-        if (number.abs().compareTo(DAYS_MAX) > 0) {
+        if (number.abs().compareTo(BigDecimal.valueOf(DAYS_MAX)) > 0) {
             throw new Refusal("is a date, and " + number + " days from 1970 are thousands of years; write it like"
                     + " 2026-03-04");
         }
