@@ -24,7 +24,7 @@ final class TopicReading implements AutoCloseable {
     /// The number of partitions is limited, because a cursor with all their offsets must fit into a request's headers.
     private static final int PARTITIONS_MAX = 256;
     private static final byte COMMITTED = 1;
-    /// For so long, the pages that follow each other share one lookup of where the logs begin and end.
+    /// For so long, the pages that follow each other share one lookup of where the logs end.
     private static final long LOOKUP_TRUST_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// How far one partition has been read.
@@ -91,10 +91,10 @@ final class TopicReading implements AutoCloseable {
                 COMMITTED);
         heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
         areEndsInherited = false;
+        lookedUpNanos = System.nanoTime();
     }
 
     private Map<TopicPartition, Long> lookUpStarts() {
-        lookedUpNanos = System.nanoTime();
         return call.caller().admin().offsets().at(partitions, AdminOffsets.EARLIEST);
     }
 
@@ -122,8 +122,8 @@ final class TopicReading implements AutoCloseable {
         }
         for (Progress each : progress.values()) each.began = each.next;
         areEndsInherited = true;
-        if (!hasReachedEnds() && System.nanoTime() - lookedUpNanos < LOOKUP_TRUST_NANOS) return true;
-        lookUpEnds();
+        if (hasReachedEnds() || System.nanoTime() - lookedUpNanos >= LOOKUP_TRUST_NANOS) lookUpEnds();
+        // Each page asks for the starts, because records that were fetched ahead may have been deleted since.
         Map<TopicPartition, Long> starts = lookUpStarts();
         return partitions.stream().allMatch(it -> next(it) >= starts.get(it) && next(it) <= ends.get(it).offset());
     }

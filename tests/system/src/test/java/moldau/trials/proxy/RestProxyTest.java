@@ -137,6 +137,17 @@ class RestProxyTest {
     }
 
     @Test
+    void theNextPageHasNothingThatWasTrimmedMeanwhile() throws IOException {
+        String topic = create("trimmed", 1);
+        user.post(topic, numbers(0, 10)).expect(200);
+        assertEquals("[0]", user.get(topic + "/records?limit=1").column("value", "records"));
+
+        admin.offsets().deleteRecords(Map.of(new TopicPartition("trimmed", 0), 5L)).await().all();
+
+        assertEquals("[5]", user.get(topic + "/records?limit=1&offset=0:1").column("value", "records"));
+    }
+
+    @Test
     void aLargeRequestIsNotCutIntoSmallBatches() throws IOException {
         admin.topics().create(new TopicSpec("bulk", 3, (short) 1, Map.of()), false);
         String line = "'" + "x".repeat(10_000) + "'\n";
