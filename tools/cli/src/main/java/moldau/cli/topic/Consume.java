@@ -137,7 +137,7 @@ public final class Consume {
         boolean commits = given.pairs("-X").containsKey("group.id");
         if (!commits) settings.put("enable.auto.commit", "false");
         if (!cluster.settings().containsKey(OFFSET_RESET)) settings.put(OFFSET_RESET, "earliest");
-        reading.preferLongPolls();
+        reading.preferLongPolls(partitions.size());
         try (PlainConsumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             Map<TopicPartition, Long> to = !hasEnd ? null : new TreeMap<>(

@@ -31,7 +31,11 @@ final class Reading {
     private static final int LONG_POLL_RECORDS = 10_000;
     /// The records of one poll still fit into the processor's cache.
     private static final int LONG_POLL_BYTES = 1 << 20;
-    private static final int PARTITION_FETCH_BYTES = 4 << 20;
+    /// A consumer's usual `max.partition.fetch.bytes`, and the most that is worth asking for.
+    private static final int PARTITION_FETCH_BYTES_MIN = 1 << 20;
+    private static final int PARTITION_FETCH_BYTES_MAX = 4 << 20;
+    /// What the partitions share if that gives each more than the usual.
+    private static final int SHARED_FETCH_BYTES = 12 << 20;
 
     final Terminal terminal;
     private final ClusterClients cluster;
@@ -62,11 +66,18 @@ final class Reading {
     /// Lets the consumers that are opened from now on fetch and return more records at once, which spares much work for
     /// each request and poll. It is not for a member of a group, which must poll in time however slowly its output is
     /// read.
-    void preferLongPolls() {
+    void preferLongPolls(int partitionCount) {
         if (left < LONG_POLL_RECORDS) return;
         hasLongPolls = true;
         cluster.prefer("max.poll.records", Integer.toString(LONG_POLL_RECORDS));
-        cluster.prefer("max.partition.fetch.bytes", Integer.toString(PARTITION_FETCH_BYTES));
+        cluster.prefer("max.partition.fetch.bytes", Integer.toString(partitionFetchBytes(partitionCount)));
+    }
+
+    /// A consumer asks each broker for at least this much, whatever its budget is. Many partitions may lie on as many
+    /// brokers, whose responses would then fill the heap.
+    static int partitionFetchBytes(int partitionCount) {
+        return Math.clamp(SHARED_FETCH_BYTES / Math.max(1, partitionCount), PARTITION_FETCH_BYTES_MIN,
+                PARTITION_FETCH_BYTES_MAX);
     }
 
     /// What comes before is passed over.
