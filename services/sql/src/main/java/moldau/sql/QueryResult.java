@@ -65,8 +65,11 @@ public final class QueryResult {
     }
 
     /// Whether a number is written as it stands, and no program rounds it, so that it need not be parsed.
+    /// DuckDB writes `.5` if a decimal's type has no digit before its point.
     private static boolean isShortFraction(String number) {
-        return number.length() <= SHORT_NUMBER_CHARS_MAX && number.indexOf('.') >= 0 && number.indexOf('e') < 0;
+        int point = number.indexOf('.');
+        return number.length() <= SHORT_NUMBER_CHARS_MAX && point > 0 && number.charAt(point - 1) != '-'
+                && number.indexOf('e') < 0;
     }
 
     private final LockedDatabase database;

@@ -212,6 +212,12 @@ class SqlRightOrRefusedTest extends CommandsOnNode {
     }
 
     @Test
+    void aFractionInCsvHasADigitBeforeItsPoint() {
+        assertEquals("a,b,c\n0.5,-0.2500,-1.5\n",
+                ok("", "sql", "select 0.5::decimal(1, 1) a, -0.25::decimal(4, 4) b, -1.5 c", "-o", "csv"));
+    }
+
+    @Test
     void theLimitsOfAQueryAreNamed() {
         String longest = "select 1 -- " + "x".repeat(InputLimit.QUERY.max() - "select 1 -- ".length());
 
