@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Properties;
 import java.util.SequencedMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
@@ -26,6 +27,9 @@ import org.duckdb.DuckDBDriver;
 final class LockedDatabase implements AutoCloseable {
     private static final Pattern OUT_OF_MEMORY = Pattern.compile("^Out of Memory Error|java\\.lang\\.OutOfMemoryError");
     private static final Pattern TOO_DEEP = Pattern.compile("^(\\w+ Error: )?Max expression depth limit");
+    /// DuckDB may wrap this message in JSON. The group is the operating system's reason.
+    private static final Pattern UNWRITTEN =
+            Pattern.compile("^IO Error: .*?Could not write file \\\\?\"[^\"]*\": ([^\"\n]*)");
     private static final int ADDED_LEVELS_MAX = 100;
 
     private final QueryMemory memory;
@@ -148,6 +152,11 @@ final class LockedDatabase implements AutoCloseable {
         // OutOfMemoryError only as text.
         if (isOutOfMemory(e)) return memory.exhausted();
         if (isTooDeep(e.getMessage())) return tooDeep();
+        Matcher unwritten = UNWRITTEN.matcher(e.getMessage());
+        if (unwritten.find()) {
+            return failure("a temporary file cannot be written in " + directory.getParent() + ": " + unwritten.group(1))
+                    .hint("to use another directory", "KAFKA_OPTS=-Djava.io.tmpdir=DIRECTORY");
+        }
         return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
                 .filter(line -> !line.isBlank()).map(line -> Printable.escape(line.replace("\t", "  ")))
                 .collect(Collectors.joining("\n  ")));
