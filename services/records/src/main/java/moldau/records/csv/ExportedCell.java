@@ -20,8 +20,10 @@ public final class ExportedCell {
     /// @return what [CsvLine] is to write
     static Object of(Object field) {
         if (!(field instanceof String text)) return field;
-        // A zero byte would make the whole file binary data for most programs, and for the import.
-        return holdsStructure(text) ? "'" + text : text.replace('\0', REPLACEMENT);
+        if (holdsStructure(text)) return "'" + text;
+        // A zero byte would make the whole file binary data for most programs, and for the import. `indexOf` looks at
+        // many characters at once, and `replace` at one.
+        return text.indexOf('\0') < 0 ? text : text.replace('\0', REPLACEMENT);
     }
 
     /// Whether this field survives an export and an import unchanged.
