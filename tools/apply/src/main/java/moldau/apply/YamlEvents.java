@@ -30,8 +30,8 @@ final class YamlEvents {
     private boolean hasFailed;
 
     YamlEvents(String text) {
-        LoadSettings settings =
-                LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).setBufferSize(PIECE_CHARS).build();
+        LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE)
+                .setBufferSize(Math.min(PIECE_CHARS, text.length() + 2)).build();
         this.text = text;
         this.reader = new StreamReader(settings, new Pieces());
         this.parser = new ParserImpl(settings, reader);
