@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 ///   a tag.
 /// - A changed test chooses itself, and a helper or a resource the tests that use it.
 /// - Any other file chooses the tests that name it. Unless it is a page, it also chooses all short tests.
-/// - A file of the build chooses all parts but the optional ones. That takes all the time that a run has, so such a
-///   change singles out no slow test.
+/// - A file of the build chooses all parts but the optional ones.
+/// - All those parts take all the time that a run has, so a change that chooses them all singles out no slow test.
 final class Choice {
     private static final Pattern BUILD = Pattern.compile("^(pom\\.xml|\\.mvn/.*|\\.ci/(run|install\\.sh))$");
     private static final Pattern PAGE = Pattern.compile("^(docs|site)/.*|(?!.*/src/).*\\.md");
@@ -33,7 +33,6 @@ final class Choice {
     private final Set<String> affectedModules = new TreeSet<>();
     /// The tests that run whatever their part and their module are.
     private final Set<SourceOfTests> singled = new HashSet<>();
-    private boolean isBuildChanged;
 
     private Choice(Project project) {
         this.project = project;
@@ -69,7 +68,6 @@ final class Choice {
             return;
         }
         boolean isOfBuild = BUILD.matcher(path).matches();
-        isBuildChanged |= isOfBuild;
         for (Part part : Part.values()) {
             if (isOfBuild ? !part.isOptional() : part.isDueAfter(path)) parts.putIfAbsent(part, path);
         }
@@ -146,7 +144,11 @@ final class Choice {
 
     private boolean runs(SourceOfTests test, Part part) {
         if (affectedModules.contains(test.module) && parts.containsKey(part)) return true;
-        return singled.contains(test) && !(part == Part.SLOW && isBuildChanged);
+        return singled.contains(test) && !(part == Part.SLOW && isEveryPartDue());
+    }
+
+    private boolean isEveryPartDue() {
+        return EnumSet.allOf(Part.class).stream().allMatch(part -> part.isOptional() || parts.containsKey(part));
     }
 
     /// Returns the parts of which at least one long test runs.
