@@ -193,6 +193,16 @@ class ChoiceTest {
     }
 
     @Test
+    void aChangeOfEveryPartLeavesNoTimeForASlowTest() {
+        Choice wide = after("bin/launch.sh", "core/base/src/main/java/moldau/base/Utf8Text.java", "README.md",
+                "services/sql/src/main/java/moldau/sql/Column.java", "dist/helm/moldau/values.yaml",
+                "services/console/src/main/java/moldau/console/api/RecordSearch.java",
+                TRIALS + "nodes/GaugeTwinsTest.java");
+
+        assertEquals(OF_LONG_TESTS, wide.partsOfLongTests());
+    }
+
+    @Test
     void everyTagNamesAPartOrAPackage() {
         var unknown = new TreeSet<String>();
         for (SourceOfTests each : project.sources(_ -> true)) unknown.addAll(each.tags());
