@@ -24,6 +24,7 @@ final class BatchPart {
     private final CompletableFuture<Void> answered = new CompletableFuture<>();
     private volatile boolean hasFailure;
     private int handedOver;
+    private long heapBytes;
 
     private final class Outgoing implements Receipt {
         private final Event event;
@@ -47,17 +48,22 @@ final class BatchPart {
         }
     }
 
-    void add(RecordSet.Member source, Event event) {
+    void add(ReplayRecord record, Event event) {
         Event last = outgoing.isEmpty() ? null : outgoing.getLast().event;
         if (last == null || last.partition() != event.partition() || !last.topic().equals(event.topic())) {
             targets.add(new TopicPartition(event.topic(), event.partition()));
         }
         outgoing.add(new Outgoing(event));
-        sources.add(source);
+        sources.add(record.sentTo(event.topic()));
+        heapBytes += ReplayRecord.heapBytes(record.content());
     }
 
     boolean isFull() {
-        return outgoing.size() == JournalEntry.RECORDS_MAX;
+        return outgoing.size() == JournalEntry.RECORDS_MAX || heapBytes >= Replay.BATCH_BYTES;
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     Set<TopicPartition> targets() {
@@ -89,11 +95,16 @@ final class BatchPart {
         if (unanswered.addAndGet(-count) == 0) answered.complete(null);
     }
 
+    /// Waits for the results of [#send].
+    void awaitAnswers() {
+        answered.join();
+    }
+
     /// Waits for the results of [#send], and returns the records that were written.
     ///
     /// @param failures is told each record that has failed, and why
     RecordRuns awaitWritten(BiConsumer<RecordSet.Member, RuntimeException> failures) {
-        answered.join();
+        awaitAnswers();
         if (isHandedOver() && !hasFailure) return sources;
         var written = new RecordRuns();
         List<RecordSet.Member> all = sources.members();

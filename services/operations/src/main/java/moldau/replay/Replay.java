@@ -27,7 +27,7 @@ public final class Replay {
     /// The producer must keep the order, and must give a record up before its claim in the journal expires.
     public static final Map<String, String> PRODUCER_SETTINGS = Map.of("acks", "all", "enable.idempotence", "true",
             "max.block.ms", "10000", "delivery.timeout.ms", "10000", "request.timeout.ms", "9000", "linger.ms", "25");
-    /// The heap that the first batch may take, and any batch over a slow link.
+    /// The heap that the first batch may take, and the records of any batch that are on their way at once.
     public static final int BATCH_BYTES = 1 << 20;
 
     private static final int GROUPS_NAMED_MAX = 10;
@@ -175,7 +175,7 @@ public final class Replay {
         if (plan.count() > 0) journal.createIfMissing();
         routing.compacted.readNew();
         source.read(selection.ranges(), isStopped, this::sendIfChosen);
-        sender.flush();
+        sender.flush(isStopped);
         var problems = new ArrayList<>(sender.tally.sentences(Kind.PROBLEM));
         long missed = plan.count() - sent() - sender.tally.count(ReplayTally.Remark.TOO_LARGE);
         assert missed >= 0 : missed;

@@ -345,6 +345,24 @@ class ReplayCommandTest extends CommandsOnNode {
     }
 
     @Test
+    void aQuotaThatHasLetABurstPassOnlySlowsAReplayDown() {
+        String padding = "x".repeat(1_000);
+        ok("", "topic", "create", "heavy", "-p", "1");
+        write(IntStream.range(0, 7_000)
+                .mapToObj(i -> new Event("heavy", 0, Event.NOW, null, bytes(i + padding), List.of()))
+                .toArray(Event[]::new));
+        ok("", "topic", "create", "heavy-copy", "-p", "3");
+        ok("", "quota", "set", "client", "throttled", "--produce", "300KB");
+
+        replay(7_000, "heavy", "--to", "heavy-copy", "-X", "client.id=throttled");
+
+        replay(0, "heavy", "--to", "heavy-copy");
+        List<String> copies = read("heavy-copy").lines().toList();
+        assertEquals(7_000, copies.size());
+        assertEquals(7_000, Set.copyOf(copies).size());
+    }
+
+    @Test
     void aReplayStopsAtTheRecordsThatAnotherHasSentSinceItsPreview() {
         fill("contested", "x\n".repeat(5_000));
         ok("", "topic", "create", "prize", "-p", "1");
