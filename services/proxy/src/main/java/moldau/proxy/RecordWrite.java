@@ -118,15 +118,17 @@ final class RecordWrite {
     /// Sends the records in their order, and waits until each is written or has failed.
     List<Result> send() throws InterruptedException {
         List<Event> unplaced = List.copyOf(events);
-        Producer sender = sender();
+        boolean isLarge = events.size() > 1 && bytes + (long) FRAME_BYTES * events.size() > ProxyCaller.BATCH_BYTES;
         events.clear();
         bytes = 0;
         // The owner of the charge may give it back now.
         prepaidBytes = 0;
+        Producer sender;
         PlacedRecords placed;
         try {
-            placed = PlacedRecords.of(unplaced, call.caller().placement(topic), partitioner,
-                    producer.partitions(topic),
+            int partitionCount = producer.partitions(topic);
+            sender = isLarge ? senderOfLarge(partitionCount) : producer;
+            placed = PlacedRecords.of(unplaced, call.caller().placement(topic), partitioner, partitionCount,
                     copies -> call.charge().add((long) BodyLimits.BYTES_PER_RECORD * copies));
         } catch (AmbiguousKey e) {
             return Collections.nCopies(unplaced.size(), Result.failed(new ProxyError(ProxyError.INVALID,
@@ -154,11 +156,14 @@ final class RecordWrite {
         return ofRecords;
     }
 
-    /// Chooses the producer that makes one batch for each partition of the records, if they fit one.
-    private Producer sender() {
-        boolean isLarge = events.size() > 1 && bytes + (long) FRAME_BYTES * events.size() > ProxyCaller.BATCH_BYTES
-                && call.caller().limits(topic, false).takesBatchOf(ProxyCaller.LARGE_BATCH_BYTES);
-        return isLarge ? call.caller().producer(ProxyCaller.LARGE_BATCH_BYTES) : producer;
+    /// Chooses the producer that makes one batch for each partition of a large request, if the topic takes them.
+    ///
+    /// @param partitionCount as the producer of small requests knows it
+    private Producer senderOfLarge(int partitionCount) {
+        if (!call.caller().limits(topic, false).takesBatchOf(ProxyCaller.LARGE_BATCH_BYTES)) return producer;
+        Producer large = call.caller().producer(ProxyCaller.LARGE_BATCH_BYTES);
+        // The two may learn of added partitions minutes apart, and a key must not go back and forth meanwhile.
+        return large.partitions(topic) == partitionCount ? large : producer;
     }
 
     private static List<Result> send(Producer sender, List<Event> placed) throws InterruptedException {

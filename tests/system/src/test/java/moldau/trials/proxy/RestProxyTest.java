@@ -158,6 +158,27 @@ class RestProxyTest {
         assertEquals("39", reply.text("offsets", 39, "offset"));
     }
 
+    private static String partitionsOfKeys(String topic, int valueChars) throws IOException {
+        String records = IntStream.range(0, 12)
+                .mapToObj(i -> "{'key': 'k" + i + "', 'value': '" + "x".repeat(valueChars) + "'}")
+                .collect(Collectors.joining(", "));
+        return user.post(topic, "{'records': [" + records + "]}", V2_JSON).expect(200).column("partition", "offsets");
+    }
+
+    @Test
+    void smallAndLargeRequestsPlaceKeysAlikeAfterPartitionsWereAdded() throws IOException {
+        String topic = create("growing", 2);
+        partitionsOfKeys(topic, 1);
+        admin.topics().createPartitions("growing", 5, null);
+
+        String before = partitionsOfKeys(topic, 1);
+        String ofLarge = partitionsOfKeys(topic, 5_000);
+        String after = partitionsOfKeys(topic, 1);
+
+        // The proxy may learn of the new partitions at any time, but it must not go back to the old ones.
+        assertTrue(ofLarge.equals(before) || ofLarge.equals(after), before + ", " + ofLarge + ", " + after);
+    }
+
     @Test
     void aMistakeWritesNothingAndARefusedRecordIsNoSuccess() throws IOException {
         String topic = create("mistakes", 1);
