@@ -30,9 +30,14 @@ final class InputLimitsPage {
             - A record must also fit the producer's `max.request.size` and the topic's `max.message.bytes`, which are
               about 1 MiB unless you raise them.
             - The exponent of a number that is converted or compared may be up to 10,000.
-            - The [schema registry](schema-registry.md) limits the memory of its schemas, and the size of the records
-              that are decoded. The [REST proxy](rest-proxy.md#limits) and the [console](console.md#limits) limit their
-              time, memory and callers.
+            - A Protobuf value may have messages within each other for 100 levels, as in Protobuf's own libraries.
+            - An Avro or Protobuf record is decoded only if it has at most 200 levels of nesting, and 16 MB as JSON.
+            - Records are read and written by a JSON or Protobuf schema only if its
+              [types lead to each other](schema-registry.md#compatibility-rules) for at most 1,000 levels. The registry
+              takes longer chains too.
+            - The [schema registry](schema-registry.md) limits the memory of its schemas, and the number of values in an
+              Avro record that is decoded. The [REST proxy](rest-proxy.md#limits) and the [console](console.md#limits)
+              limit their time, memory and callers.
             - The operating system limits the length of a command line. Linux allows 128 KiB for one argument, such as a
               query.
 
@@ -80,8 +85,8 @@ final class InputLimitsPage {
                     + " source file of `moldau migrate`.";
             case CONDITION -> "[Conditions](conditions.md), as in `--where`.";
             case QUERY -> "The text of a query of [`moldau sql`](sql.md).";
-            case QUERY_DEPTH -> "Expressions and subqueries, as DuckDB counts them. Each term of a sum is one level,"
-                    + " and the query around it takes up to ten.";
+            case QUERY_DEPTH -> "Expressions that lie within each other, also through subqueries. Each term of a sum is"
+                    + " one level.";
             case QUERY_COLUMNS -> "The different fields of a topic, if a query asks for all of them.";
             case ACCESS_LOG_LINE -> "[Web analytics](web-analytics.md#access-logs) ignores the rest of a longer line."
                     + " If that leaves no request, the line is reported as unreadable, and the import goes on.";

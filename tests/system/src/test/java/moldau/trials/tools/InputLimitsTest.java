@@ -43,8 +43,6 @@ class InputLimitsTest {
     private static final int RECORD_BYTES_MAX = 40 << 20;
     private static final String RECORDS = "records";
     private static final String ENCODED = "encoded";
-    /// DuckDB counts a few levels for the query around an expression.
-    private static final int QUERY_OWN_LEVELS_MAX = 10;
     private static final int COMMAND_MINUTES_MAX = 3;
 
     @TempDir
@@ -180,7 +178,7 @@ class InputLimitsTest {
                     "--offset-json-file", file(name, LimitInputs.offsetsOf(RECORDS, size)));
             case CONDITION -> run("consume", ENCODED, "--exit", "--where", "x".repeat(size));
             case QUERY -> run("sql", filled("select '", 'x', "' = '' as is_empty", size));
-            case QUERY_DEPTH -> sumUp(size > limit.max() ? size : size - QUERY_OWN_LEVELS_MAX);
+            case QUERY_DEPTH -> sumUp(size);
             case QUERY_COLUMNS -> run("sql", "describe from fields" + size, "-o", "csv");
             case ACCESS_LOG_LINE -> importLog(size);
             case HTTP_BODY -> post(registry + "/subjects/" + name + "/versions",
