@@ -25,8 +25,11 @@ final class Dismissal {
     private static final long DRAIN_NANOS_MAX = Duration.ofSeconds(3).toNanos();
     private static final long HALF_CLOSED_NANOS_MAX = Duration.ofSeconds(2).toNanos();
     private static final Set<Api> FOR_RECORDS = EnumSet.of(Api.PRODUCE, Api.FETCH, Api.SHARE_FETCH);
-    /// Clients refresh their metadata over any connection.
-    private static final Set<Api> OF_WORKERS = EnumSet.of(Api.SHARE_FETCH, Api.SHARE_ACKNOWLEDGE, Api.METADATA);
+    /// All that a worker sends of its own accord. It asks for metadata and for its coordinator, and sends its metrics,
+    /// over any connection, and that of its jobs is the last one that it has.
+    private static final Set<Api> OF_WORKERS = EnumSet.of(Api.SHARE_FETCH, Api.SHARE_ACKNOWLEDGE,
+            Api.SHARE_GROUP_HEARTBEAT, Api.METADATA, Api.FIND_COORDINATOR, Api.GET_TELEMETRY_SUBSCRIPTIONS,
+            Api.PUSH_TELEMETRY, Api.SASL_HANDSHAKE, Api.SASL_AUTHENTICATE);
 
     enum Phase {
         NONE,

@@ -126,6 +126,7 @@ class AccessEndsTest {
                 "super.users=User:node;User:root", "delegation.token.secret.key=secret",
                 "connection.failed.authentication.delay.ms=10", "group.initial.rebalance.delay.ms=0",
                 "offsets.topic.num.partitions=1", "share.coordinator.state.topic.num.partitions=1",
+                "group.share.min.heartbeat.interval.ms=10",
                 "moldau.http.listeners=" + pages, "moldau.rest.listeners=" + proxy,
                 // The node's own registry stands in for another, which it asks with a login that may read everything.
                 "moldau.console.registry.url=" + pages.replace("://", "://node:n@"));
@@ -268,14 +269,21 @@ class AccessEndsTest {
         }
     }
 
+    /// With such frequent heartbeats, one fails when the coordinator's connection ends. The worker then looks for its
+    /// coordinator over the only connection that it has left, which is that of its job.
     @Test
     void aWorkerFinishesItsJobBeforeItLogsInAgain() throws Exception {
         addReader("will");
+        var group = new ConfigResource(ConfigResource.Type.GROUP, "will");
+        var heartbeats = new ConfigEntry("share.heartbeat.interval.ms", "10");
+        admin.incrementalAlterConfigs(Map.of(group, List.of(new AlterConfigOp(heartbeats, AlterConfigOp.OpType.SET))))
+                .all().get();
         write("will", "long job");
         try (var worker = worker(login(SCRAM, "will", "first"), "will")) {
             while (worker.poll(POLL).isEmpty()) Await.pause();
+            double logins = logins(worker);
             setPassword("will", "first");
-            Await.until("the end of the worker's other connections", () -> dismissed("will") > 0);
+            Await.until("the worker's new connection to its coordinator", () -> logins(worker) > logins);
 
             assertEquals(List.of(), worker.commitSync().values().stream().flatMap(each -> each.stream()).toList());
             write("will", "next job");
@@ -524,6 +532,12 @@ class AccessEndsTest {
 
     private static long dismissed(String user) {
         return node.text().lines().filter(each -> each.contains("User:" + user + " " + DISMISSED)).count();
+    }
+
+    private static double logins(KafkaShareConsumer<?, ?> worker) {
+        return worker.metrics().entrySet().stream()
+                .filter(each -> each.getKey().name().equals("successful-authentication-total"))
+                .mapToDouble(each -> (Double) each.getValue().metricValue()).sum();
     }
 
     private static void write(String topic, String value) throws Exception {
