@@ -74,7 +74,7 @@ console_needs_password() {
 
 round_trip() { # options of the client...
   moldau topic create trip "$@" > /dev/null
-  echo there | moldau produce trip "$@" > /dev/null 2>&1
+  quietly moldau produce trip "$@" <<< there
   [ "$(moldau consume trip -g back --from-beginning --exit -f '%v' "$@")" = there ] || fail "a record did not come back"
 }
 

@@ -78,9 +78,10 @@ moldau() { inside "$HOME_OF_MOLDAU/moldau" "$@"; }
 tour() {
   local codec
   inside /tmp/walk "$HOME_OF_MOLDAU" 9092 || { cat "$LOG"; fail "the tour has failed"; }
+  # By itself the tool gives up after six seconds, which a node on a busy machine can need to load a codec.
   for codec in snappy zstd; do
-    echo "Vltava teče $codec" | inside "$HOME_OF_MOLDAU/bin/kafka-console-producer.sh" --bootstrap-server localhost:9092 \
-      --topic packed --compression-codec $codec > /dev/null 2>&1
+    quietly inside "$HOME_OF_MOLDAU/bin/kafka-console-producer.sh" --bootstrap-server localhost:9092 --topic packed \
+      --compression-codec $codec --request-timeout-ms 30000 <<< "Vltava teče $codec"
   done
   [ "$(moldau consume packed --from-beginning --exit -f '%v,')" = "Vltava teče snappy,Vltava teče zstd," ] \
     || fail "packed records did not come back"
