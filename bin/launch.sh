@@ -260,6 +260,8 @@ launch() {
     produce | consume | replay | backup | restore | sql) args+=("${RECORDS_FLAGS[@]}") ;;
     *) [ "${MOLDAU_ROLE:-}" = server ] || args+=(-XX:TieredStopAtLevel=1) ;;
   esac
+  # Java would open every jar to look for another provider, which takes a sixth of a short command's time.
+  case ${OSTYPE:-} in linux*) args+=(-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider) ;; esac
   # A node that restarts may have a new address. Java would remember the old one for 30 seconds, and a missing one for 10.
   [ "${MOLDAU_ROLE:-}" != server ] || args+=(-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1)
   # Web analytics keeps its state stores on the heap.

@@ -3,6 +3,7 @@ package moldau.cli;
 import java.security.Security;
 import java.util.List;
 import moldau.base.failure.Failure;
+import moldau.broker.logging.LogProvider;
 import moldau.broker.logging.LogStream;
 import moldau.cli.options.SecretArguments;
 import moldau.cli.terminal.ProcessEnd;
@@ -31,6 +32,7 @@ public final class Main {
         // Log lines stay out of the commands' output. A node chooses its own stream again.
         ClientLog.silenceAll();
         LogStream.STANDARD_ERROR.choose();
+        LogProvider.installForCommand();
         MissingPlugins.skipAll();
     }
 

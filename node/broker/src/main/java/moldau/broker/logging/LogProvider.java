@@ -9,13 +9,13 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /// Logback without its search for a configuration, which reads annotations by reflection and costs
-/// every start more than all other logging together. Chosen by [#install]; where nobody calls that,
-/// as in tests, logback starts its usual way and finds [LogbackSetup].
-///
-/// The processes that choose it have event loops, which must not wait for their output: see [QueuedAppender].
+/// every start more than all other logging together. Chosen by [#install] or [#installForCommand]; where nobody calls
+/// either, as in tests, logback starts its usual way and finds [LogbackSetup].
 public final class LogProvider implements SLF4JServiceProvider {
     /// The slf4j we were written for.
     private static final String API_VERSION = "2.0.99";
+
+    private static volatile boolean isQueued;
 
     private final LoggerContext context = new LoggerContext();
     private final IMarkerFactory markers = new BasicMarkerFactory();
@@ -24,8 +24,19 @@ public final class LogProvider implements SLF4JServiceProvider {
     /// Called by slf4j.
     public LogProvider() {}
 
-    /// To be called first thing in a process, before anything asks for a logger.
+    /// To be called first thing in a process, before anything asks for a logger. The process has event loops, which
+    /// must not wait for their output: see [QueuedAppender].
     public static void install() {
+        isQueued = true;
+        choose();
+    }
+
+    /// As [#install], but each line is written at once, because a command may end right after it.
+    public static void installForCommand() {
+        if (System.getProperty("slf4j.provider") == null) choose();
+    }
+
+    private static void choose() {
         System.setProperty("slf4j.provider", LogProvider.class.getName());
         System.setProperty("slf4j.internal.verbosity", "WARN");
     }
@@ -34,7 +45,12 @@ public final class LogProvider implements SLF4JServiceProvider {
     public void initialize() {
         context.setName("default");
         context.setMDCAdapter(mdc);
-        LogbackSetup.configure(context, new QueuedAppender(LogStream::stream), new QueuedAppender(() -> System.err));
+        if (isQueued) {
+            LogbackSetup.configure(context, new QueuedAppender(LogStream::stream),
+                    new QueuedAppender(() -> System.err));
+        } else {
+            LogbackSetup.configureUnqueued(context);
+        }
         context.start();
     }
 

@@ -19,8 +19,12 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        configure(context, console(context, LogStream.target()), console(context, "System.err"));
+        configureUnqueued(context);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    static void configureUnqueued(LoggerContext context) {
+        configure(context, console(context, LogStream.target()), console(context, "System.err"));
     }
 
     static void configure(LoggerContext context, Appender<ILoggingEvent> out, Appender<ILoggingEvent> err) {

@@ -29,13 +29,14 @@ public final class Training {
             "kafka-topics --list", "kafka-topics --describe --topic tour",
             "kafka-console-producer --topic tour",
             "kafka-console-consumer --topic tour --from-beginning --max-messages 2",
-            "kafka-consumer-groups --describe --group app");
+            "kafka-consumer-groups --describe --group app", "topic create rows", "produce rows --csv",
+            "consume rows --from-beginning --exit -o json --where one=\"two\"",
+            "consume rows --from-beginning --exit -o csv");
 
     /// A node first runs the code for reassignments and changes of the ISR when it already serves clients. Loading and
     /// linking that code would then hold up an event loop for tens of milliseconds.
     private static final List<String> MOVES = List.of("topic create moved -p 2 -r 1", "produce moved",
             "broker drain 2 --yes");
-
 
     /// Runs a command, as `moldau.cli.Main` does.
     public interface Commands {
