@@ -4,12 +4,13 @@ import java.util.List;
 import moldau.tables.place.TableDraft;
 import moldau.tables.place.TablePlace;
 import moldau.tables.place.TableVersion;
-import moldau.tables.round.StopRules;
+import moldau.tables.round.RowExpiry;
+import moldau.tables.round.SnapshotExpiry;
 import moldau.tables.round.TableRecord;
 import moldau.tables.round.TableStop;
 import moldau.tables.round.TopicState;
 
-/// Looks at a table and its topic from outside its writer, and lets a stopped table go on.
+/// Looks at a table and its topic from outside its writer, and commits what a person has decided.
 public final class TableInspection {
     private final TableVersion version;
     private final TablePlace place;
@@ -37,27 +38,47 @@ public final class TableInspection {
 
     public TopicState lookAtTopic(TableCluster cluster) {
         try (TopicFeed feed = cluster.feed(record.topic())) {
-            return feed.look(record.progress(), record.mode());
+            return feed.look(record.progress(), record.mode(), new LogWitnesses(cluster.admin()));
         }
     }
 
     /// @param topic null if it could not be asked
     public TableReport report(TopicState topic) {
-        return TableReport.of(table, version.metadata(), record, topic);
+        return TableReport.of(table, version, record, topic);
     }
 
     /// @param topic as for [#report]
     public List<TableStop> stops(TopicState topic) {
-        return StopRules.of(version.metadata(), record, topic);
+        return version.stops(record, topic);
     }
 
-    /// Commits that all [#stops] are accepted. Returns false if another commit was first.
+    /// How long the table keeps its rows; [RowExpiry#NEVER] for ever.
+    public long keepRowsMs() {
+        return RowExpiry.keepMs(version.metadata());
+    }
+
+    /// As a writer without the option for that would decide.
+    public SnapshotExpiry snapshotExpiry() {
+        return SnapshotExpiry.of(version.metadata(), -1);
+    }
+
+    /// Commits that one of the [#stops] is accepted. Returns false if another commit was first.
     ///
-    /// @param isFromEarliest whether to read the topic again from its beginning
-    public boolean resume(TopicState topic, boolean isFromEarliest) {
-        assert stops(topic).stream().allMatch(each -> each.reason().isResumable());
-        TableDraft draft = new TableDraft(version).with(record.progress().resumed(topic, isFromEarliest)).unchanged();
-        var commit = new TableCommit(version, draft);
+    /// @param answer to a stop that asks a question, and otherwise null
+    public boolean resume(TopicState topic, TableStop stop, String answer) {
+        return commit(new TableDraft(version).with(record.progress().resumed(topic, stop, answer)));
+    }
+
+    /// Returns false if another commit was first.
+    ///
+    /// @throws TableStop if a commit would accept what another program has done
+    public boolean keepRowsFor(long ms) {
+        for (TableStop each : stops(null)) if (each.reason().isForeign()) throw each;
+        return commit(new TableDraft(version).with(RowExpiry.properties(ms)));
+    }
+
+    private boolean commit(TableDraft draft) {
+        var commit = new TableCommit(version, draft.unchanged());
         commit.send();
         return commit.confirm(place.load(table));
     }

@@ -23,6 +23,8 @@ final class TableKeeper {
     private static final long TIDY_RETRY_MS_MAX = 600_000;
     /// After longer pauses, only the next read makes another attempt due.
     private static final long TIDY_RETRY_MS_AT_ONCE = 4_000;
+    /// How often a table looks whether the transactions have ended that were open at its start.
+    private static final long TRANSACTION_POLL_MS = 2_000;
     /// A group without members loses its offsets after `offsets.retention.minutes`.
     private static final long GROUP_REFRESH_MS = 3_600_000;
 
@@ -36,6 +38,8 @@ final class TableKeeper {
     private long tidyNotBeforeMs;
     private long retryMs = RETRY_MS_MIN;
     private long failingSinceMs;
+    /// Since when an open transaction alone has kept the table from its goal; 0 if none does.
+    private long heldBackSinceMs;
     private long tidyRetryMs = RETRY_MS_MIN;
     /// The merge or the sweep that has failed and not succeeded since; null if none.
     private Round.Task failedTidying;
@@ -49,8 +53,12 @@ final class TableKeeper {
         this.target = target;
         this.parts = parts;
         this.listener = listener;
-        this.rounds = new TableRounds(target, parts);
+        this.rounds = new TableRounds(target, parts, text -> listener.note(target, text));
         this.health = new TableWriter.Health(target, null, null, null);
+    }
+
+    TableTarget target() {
+        return target;
     }
 
     /// Any thread may call this.
@@ -62,8 +70,10 @@ final class TableKeeper {
         return Math.min(readAtMs, tidyAtMs);
     }
 
-    long failingForMs() {
-        return health.failure() == null ? 0 : OsClock.CLOCK.nowMs() - failingSinceMs;
+    /// For how long failures or an open transaction have kept the table from catching up.
+    long stuckForMs() {
+        long sinceMs = health.failure() != null ? failingSinceMs : heldBackSinceMs;
+        return sinceMs == 0 ? 0 : OsClock.CLOCK.nowMs() - sinceMs;
     }
 
     boolean hasFailedToTidy() {
@@ -106,7 +116,7 @@ final class TableKeeper {
     }
 
     private void tidied(Round round) {
-        if (round.task() != Round.Task.MERGE || round.step() != Round.Step.LANDED) tidyAtMs = Long.MAX_VALUE;
+        if (!round.task().rewritesFiles() || round.step() != Round.Step.LANDED) tidyAtMs = Long.MAX_VALUE;
         if (round.task() != failedTidying && round.task() != Round.Task.NONE) return;
         failedTidying = null;
         tidyRetryMs = RETRY_MS_MIN;
@@ -118,18 +128,28 @@ final class TableKeeper {
             return ThreadLocalRandom.current().nextLong(Math.max(RETRY_MS_MIN, tookMs));
         }
         if (report == null || report.record().progress().stop() != null) return longestRetryMs();
-        return report.record().progress().lag(rounds.topic()) > 0 ? 0
-                : parts.settings().pauseMs(report.record().mode(), tookMs, rounds.topic().tombstoneMs());
+        TableProgress progress = report.record().progress();
+        if (progress.readable(rounds.topic()) > 0) {
+            heldBackSinceMs = 0;
+            return 0;
+        }
+        long pauseMs = parts.settings().pauseMs(report.record().mode(), tookMs, rounds.topic().tombstoneMs());
+        if (progress.lag(goal) == 0) return pauseMs;
+        if (heldBackSinceMs == 0) heldBackSinceMs = OsClock.CLOCK.nowMs();
+        return Math.min(pauseMs, TRANSACTION_POLL_MS);
     }
 
     private void failed(Throwable failure) {
-        if (rounds.task() == Round.Task.MERGE || rounds.task() == Round.Task.SWEEP) {
+        if (rounds.task().rewritesFiles() || rounds.task() == Round.Task.SWEEP) {
             failedTidying = rounds.task();
             tidyNotBeforeMs = OsClock.CLOCK.nowMs() + tidyRetryMs;
             tidyAtMs = tidyRetryMs <= TIDY_RETRY_MS_AT_ONCE ? tidyNotBeforeMs : Long.MAX_VALUE;
             tidyRetryMs = Math.min(2 * tidyRetryMs, TIDY_RETRY_MS_MAX);
-            listener.warn(target, rounds.task() == Round.Task.MERGE ? "cannot merge small files"
-                    : "cannot expire snapshots and delete their files", failure);
+            listener.warn(target, switch (rounds.task()) {
+                case MERGE -> "cannot merge files";
+                case EXPIRE -> "cannot remove old rows";
+                default -> "cannot expire snapshots and delete their files";
+            }, failure);
             return;
         }
         if (health.failure() == null) failingSinceMs = OsClock.CLOCK.nowMs();

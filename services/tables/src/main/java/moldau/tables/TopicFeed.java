@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import moldau.client.Consumer;
@@ -29,12 +28,13 @@ import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
 /// Reads a topic's committed records from where a table has got to. It is open for one round.
-final class TopicFeed implements AutoCloseable {
+final class TopicFeed implements RecordFeed, AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     /// A broker may hear of a new leader epoch a moment after the table has read a record of it.
     private static final long EPOCH_WAIT_MS = 5_000;
     /// For a topic whose settings cannot be read. It is Apache Kafka's default, which is shorter than ours.
     private static final long DEFAULT_TOMBSTONE_MS = Duration.ofDays(1).toMillis();
+    private static final byte READ_UNCOMMITTED = 0;
     private static final byte READ_COMMITTED = 1;
 
     private final ClusterAdmin admin;
@@ -42,21 +42,7 @@ final class TopicFeed implements AutoCloseable {
     private final String topic;
     /// Null until it is needed.
     private Consumer consumer;
-
-    /// Takes the records of a round.
-    interface Taker {
-        /// @param isAfterHole whether the offset before this record has none, or one that was not delivered
-        /// @return false to end the round without this record
-        boolean take(Received record, boolean isAfterHole) throws IOException;
-
-        /// Whether the round has enough. It is asked after each poll.
-        boolean isFull();
-
-        /// Offsets without records were passed.
-        ///
-        /// @return false to end the round before them
-        boolean passHole();
-    }
+    private String waitingFor = "";
 
     TopicFeed(ClusterAdmin admin, Map<String, String> connection, String topic) {
         this.admin = admin;
@@ -71,19 +57,25 @@ final class TopicFeed implements AutoCloseable {
     /// Looks at the topic, and checks that it still has what the table has read.
     ///
     /// @param progress null for a new table
-    TopicState look(TableProgress progress, TableMode mode) {
+    TopicState look(TableProgress progress, TableMode mode, LogWitnesses witnesses) {
         long nowMs = System.currentTimeMillis();
         MetadataResponse.Topic described = describe();
-        Map<TopicPartition, ListedOffset> ends = offsets(described, AdminOffsets.LATEST);
-        Map<TopicPartition, ListedOffset> starts = offsets(described, AdminOffsets.EARLIEST);
+        Map<TopicPartition, ListedOffset> ends = offsets(described, AdminOffsets.LATEST, READ_COMMITTED);
+        Map<TopicPartition, ListedOffset> marks = offsets(described, AdminOffsets.LATEST, READ_UNCOMMITTED);
+        Map<TopicPartition, ListedOffset> starts = offsets(described, AdminOffsets.EARLIEST, READ_COMMITTED);
         var ranges = new TreeMap<Integer, TopicState.Range>();
-        ends.forEach((partition, end) -> ranges.put(partition.partition(),
-                new TopicState.Range(starts.get(partition).offset(), end.offset(), end.offset())));
+        ends.forEach((partition, end) -> ranges.put(partition.partition(), new TopicState.Range(
+                starts.get(partition).offset(), end.offset(), marks.get(partition).offset(), end.offset())));
         long tombstoneMs = mode == TableMode.LATEST ? tombstoneMs() : -1;
         var state = new TopicState(topic, idOf(described), ranges, tombstoneMs, nowMs);
-        if (progress == null || !progress.isOf(state) || progress.lag(state) == 0) return state;
-        divergences(progress, state).forEach((partition, offset) -> ranges.compute(partition,
-                (_, range) -> new TopicState.Range(range.start(), range.end(), Math.min(offset, range.end()))));
+        if (progress == null || !progress.isOf(state)) return state;
+        Map<Integer, Long> diverged = witnesses.divergences(progress, state);
+        // A leader that knows the table's epoch says exactly where its log differs.
+        if (progress.readable(state) > 0) {
+            divergences(progress, state).forEach((partition, offset) -> diverged.merge(partition, offset,
+                    (seeming, known) -> known == TopicState.Range.UNKNOWN ? seeming : known));
+        }
+        diverged.forEach((partition, offset) -> ranges.compute(partition, (_, range) -> range.validUpTo(offset)));
         return state;
     }
 
@@ -97,14 +89,9 @@ final class TopicFeed implements AutoCloseable {
         return described.topicId().isZero() ? "" : described.topicId().toString();
     }
 
-    /// Whether the topic is still the one that the round has looked at.
-    boolean isStill(TopicState state) {
-        return idOf(describe()).equals(state.id());
-    }
-
-    private Map<TopicPartition, ListedOffset> offsets(MetadataResponse.Topic described, long which) {
+    private Map<TopicPartition, ListedOffset> offsets(MetadataResponse.Topic described, long which, byte isolation) {
         return admin.offsets().at(described.partitions().stream()
-                .collect(Collectors.toMap(each -> partition(each.partitionIndex()), _ -> which)), READ_COMMITTED);
+                .collect(Collectors.toMap(each -> partition(each.partitionIndex()), _ -> which)), isolation);
     }
 
     private long tombstoneMs() {
@@ -163,49 +150,45 @@ final class TopicFeed implements AutoCloseable {
         return fallen;
     }
 
-    /// Reads up to the ends that [#look] has found, or a little further, and returns the offsets that have moved.
-    Map<Integer, Next> read(TableProgress progress, TopicState state, Taker taker) throws IOException {
-        var reached = new HashMap<Integer, Next>();
-        var open = new HashSet<>(consumer == null ? Set.of() : consumer.assignment());
+    /// Closes the consumer, whose memory the rest of the round needs.
+    @Override
+    public Map<Integer, Next> read(TableProgress progress, TopicState state, Taker taker) throws IOException {
+        var offsets = new ReadOffsets(progress, state);
+        if (consumer != null) {
+            read(offsets, state, taker);
+            waitingFor = consumer.waitingFor();
+        }
+        close();
+        if (!idOf(describe()).equals(state.id())) {
+            throw new IOException("the topic was created again while it was read");
+        }
+        return offsets.reached();
+    }
+
+    private void read(ReadOffsets offsets, TopicState state, Taker taker) throws IOException {
+        var open = new HashSet<>(consumer.assignment());
         while (!open.isEmpty() && !taker.isFull()) {
-            int partition = -1;
-            long expected = 0;
-            Received last = null;
             for (Received each : consumer.poll(POLL)) {
-                if (each.partition() != partition) {
-                    note(last, reached);
-                    partition = each.partition();
-                    expected = reached.getOrDefault(partition, progress.next(partition, state)).offset();
-                }
-                if (!taker.take(each, each.offset() != expected)) return note(last, reached);
-                last = each;
-                expected = each.offset() + 1;
+                if (!taker.take(each, each.offset() != offsets.next(each.partition()))) return;
+                offsets.took(each);
             }
-            note(last, reached);
             for (TopicPartition each : List.copyOf(open)) {
                 OffsetAndMetadata next = consumer.next(each);
                 if (next == null) continue;
-                if (next.offset() > reached.getOrDefault(each.partition(), progress.next(each.partition(), state))
-                        .offset()) {
-                    if (!taker.passHole()) return reached;
-                    reached.put(each.partition(), new Next(next.offset(), next.leaderEpoch().orElse(-1)));
+                if (next.offset() > offsets.next(each.partition())) {
+                    if (!taker.passHole()) return;
+                    offsets.passed(each.partition(), next.offset(), next.leaderEpoch().orElse(-1));
                 }
                 if (next.offset() < state.partitions().get(each.partition()).end()) continue;
                 consumer.pause(List.of(each));
                 open.remove(each);
             }
         }
-        return reached;
     }
 
-    private static Map<Integer, Next> note(Received last, Map<Integer, Next> reached) {
-        if (last != null) reached.put(last.partition(), new Next(last.offset() + 1, last.leaderEpoch()));
-        return reached;
-    }
-
-    /// Why a partition cannot be read now; empty if all can.
-    String waitingFor() {
-        return consumer == null ? "" : consumer.waitingFor();
+    @Override
+    public String waitingFor() {
+        return waitingFor;
     }
 
     private TopicPartition partition(int index) {

@@ -2,7 +2,6 @@ package moldau.tables;
 
 import static moldau.tables.LocalTable.utf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,12 +10,12 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.records.subject.SchemaType;
-import moldau.tables.place.TableDraft;
 import moldau.tables.round.TableMode;
-import moldau.tables.round.TableStop;
 import moldau.tables.rows.RecordFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,9 +49,9 @@ class ColumnsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'boolean' | true | boolean | true
-            'int' | -2147483648 | int | -2147483648
+            'int' | -2147483648 | long | -2147483648
             'long' | 9223372036854775807 | long | 9223372036854775807
-            'float' | 0.1 | float | 0.1
+            'float' | 0.1 | double | 0.10000000149011612
             'double' | -0.0 | double | -0.0
             'double' | NaN | double | nan
             'string' | 'čaj \\t\\\\ 🍵' | string | čaj \t\\ 🍵
@@ -68,6 +67,7 @@ class ColumnsTest {
             {'type': 'long', 'connect.name': 'io.debezium.time.MicroTime'} | 86400000000 | string | 24:00:00
             {'type': 'bytes', 'logicalType': 'decimal', 'precision': 64, 'scale': 20} | 0.1 | decimal(38, 20) \
             | 0.10000000000000000000
+            {'type': 'bytes', 'logicalType': 'decimal', 'precision': 22, 'scale': 4} | 0.1 | decimal(38, 4) | 0.1000
             ['null', 'int', 'string'] | '7' | string | "7"
             ['null', 'Order'] | {'v': null} | string | {"v":null}
             {'type': 'map', 'values': {'type': 'array', 'items': ['null', 'bytes']}} | {'a': [null, 'QQ=='], 'b': []} \
@@ -107,7 +107,6 @@ class ColumnsTest {
             {'type': 'string', 'format': 'date-time'} | '2026-02-01T00:00:00' | with a time zone
             {'type': 'string', 'format': 'date-time'} | '+999999-01-01T00:00:00Z' | that Iceberg can hold
             {'type': 'array', 'items': {'properties': {'n': {'type': 'integer'}}}} | [{'n': 1}, {'n': []}] | v[].n must
-            {'type': 'integer'} | 1, | malformed JSON
             """)
     void whatDoesNotFitIsKeptWithItsError(String type, String value, String error) throws Exception {
         table.format = RecordFormat.AUTO.withSchema(SchemaType.JSON,
@@ -116,10 +115,61 @@ class ColumnsTest {
 
         add(utf8("\uFEFF{'id': 1.0}"), misfit, utf8("{'id': 3, 'other': 1}"));
 
-        assertEquals(List.of("1 | null", "null | " + new String(misfit, StandardCharsets.UTF_8), "3 | null"),
+        assertEquals(List.of("1 | null", "2 | " + new String(misfit, StandardCharsets.UTF_8), "3 | null"),
                 table.rows("id, decode(_raw)"));
         String found = table.rows("_error").get(1);
         assertTrue(found.contains(error), found);
+        assertTrue(table.rows("_rest").get(1).startsWith("{\"v\":"));
+    }
+
+    @Test
+    void whatNoColumnHasIsInTheRest() throws Exception {
+        table.describe("""
+                {'properties': {'id': {'type': 'integer'}, 'at': {'type': 'string', 'format': 'date-time'},
+                 'lines': {'type': 'array', 'items': {'properties': {'n': {'type': 'integer'}}}}}}""");
+
+        add(utf8("{'id': 1, 'lines': [{'n': 1}]}"), utf8("{'id': 2, 'coupon': {'code': 'A'}, 'none': null}"),
+                utf8("{'lines': [{'n': 1}, {'n': 2, 'gift': true}], 'at': '2026-01-01T00:00:00.000000001Z'}"),
+                utf8("{'id': 1,"));
+
+        assertEquals(List.of("1 | null | false", "2 | {\"coupon\":{\"code\":\"A\"}} | false",
+                "null | {\"at\":\"2026-01-01T00:00:00.000000001Z\",\"lines\":[null,{\"gift\":true}]} | false",
+                "null | null | true"), table.rows("id, _rest, _error is not null"));
+    }
+
+    @Test
+    void aMissingRequiredFieldIsAnErrorThatKeepsTheOthers() throws Exception {
+        table.describe("""
+                {'required': ['total'], 'properties': {'id': {'type': 'integer'}, 'total': {'type': ['number', 'null']},
+                 'payer': {'required': ['name'], 'properties': {'name': {'type': 'string'}}}}}""");
+        add(utf8("{'id': 1, 'amount': 7}"), utf8("{'id': 2, 'total': null}"),
+                utf8("{'id': 3, 'total': 1, 'payer': {}}"));
+        table.format = RecordFormat.AUTO.withSchema(SchemaType.AVRO, """
+                {"type": "record", "name": "R", "fields": [{"name": "id", "type": "long"},
+                 {"name": "total", "type": "double", "default": 0}]}""");
+
+        add(utf8("{'id': 4}"), utf8("{'id': null}"));
+
+        assertEquals(List.of("1 | total is required, but is missing", "2 | null",
+                "3 | payer.name is required, but is missing", "4 | null", "null | id is required, but is null"),
+                table.rows("id, _error"));
+    }
+
+    @Test
+    void aRowNamesTheTypeOfItsRecord() throws Exception {
+        String event = "{'type': 'record', 'name': 'shop.%s', 'fields': [{'name': 'cents', 'type': 'long'}]}";
+        Function<String, byte[]> union = table.schema(SchemaType.AVRO,
+                "[" + event.formatted("Lent") + ", " + event.formatted("Returned") + "]");
+
+        add(table.schema(SchemaType.AVRO, event.formatted("Paid")).apply("{'cents': 1}"),
+                table.schema(SchemaType.PROTOBUF, "syntax = 'proto3'; message Refunded { int64 cents = 1; }")
+                        .apply("{'cents': 2}"),
+                table.schema(SchemaType.JSON, "{'title': 'Owed', 'properties': {'cents': {'type': 'integer'}}}")
+                        .apply("{'cents': 3}"),
+                union.apply("{'shop.Returned': {'cents': 4}}"));
+
+        assertEquals(List.of("shop.Paid | 1", "Refunded | 2", "Owed | 3", "shop.Returned | 4"),
+                table.rows("_type, cents"));
     }
 
     @Test
@@ -136,24 +186,9 @@ class ColumnsTest {
         table.mergeAll();
 
         assertEquals("items list<map<string, struct<n: long, price: double>>>, note string", table.columns());
-        assertEquals(1, table.load().dataFiles().size());
+        assertEquals(1, table.files().size());
         assertEquals(List.of("[{a={'n': 1, 'price': NULL}}] | null", "[{b={'n': 5000000000, 'price': 0.5}}] | x",
                 "[] | null"), table.rows("items, note"));
-    }
-
-    @Test
-    void anotherTypeStopsTheTableUntilItIsAccepted() throws Exception {
-        add(avro("{'name': 'total', 'type': 'int'}").apply("{'total': 30}"));
-        byte[] other = avro("{'name': 'note', 'type': 'string'}, {'name': 'total', 'type': 'double'}")
-                .apply("{'note': 'x', 'total': 120.5}");
-
-        TableStop stop = assertThrows(TableStop.class, () -> add(other));
-        table.accepted = List.of(stop.signature());
-        add(other);
-
-        assertTrue(stop.getMessage().contains("the field total the type double"), stop.getMessage());
-        assertEquals("total int", table.columns());
-        assertEquals(List.of("30 | null", "null | " + stop.getMessage()), table.rows("total, _error"));
     }
 
     @Test
@@ -162,10 +197,12 @@ class ColumnsTest {
         add(table.schema(SchemaType.JSON, "{'properties': {'First name': %s, '1st': %<s, '_key': %<s, '_pos': %<s}}"
                 .formatted(text)).apply("{'First name': 'a', '1st': 'b', '_key': 'c', '_pos': 'd'}"));
         byte[] colliding = table.schema(SchemaType.JSON, "{'properties': {'Id': %s, 'id': %<s}}".formatted(text))
-                .apply("{}");
+                .apply("{'Id': 'e', 'id': 'f'}");
 
         assertEquals(List.of("a | b | c | d | k"), table.rows("first_name, _1st, _key_, _pos_, _key"));
-        assertTrue(assertThrows(TableStop.class, () -> add(colliding)).getMessage().contains("Id and id"));
+        add(colliding);
+        add(colliding);
+        assertEquals(List.of("null | null", "e | f", "e | f"), table.rows("id, id_2"));
     }
 
     @Test
@@ -194,9 +231,23 @@ class ColumnsTest {
         add(avro("{'name': 'id', 'type': 'int'}").apply("{'id': 1}"), utf8("junk"), new byte[] {0, 0, 0, 0, 9, 2},
                 new byte[] {0, 0, 0, 0, 1, 2, 2});
 
-        assertEquals("id int", table.columns());
+        assertEquals("id long", table.columns());
         assertEquals(List.of("1 | false", "null | true", "null | true", "null | true"),
                 table.rows("id, _error is not null and _raw is not null"));
+    }
+
+    @Test
+    void recordsWithManyNullsInsideFitTheMemory() throws Exception {
+        String fields = IntStream.range(0, 60)
+                .mapToObj("{'name': 'f%d', 'type': ['null', 'string'], 'default': null}"::formatted)
+                .collect(Collectors.joining(", "));
+        byte[] order = avro("{'name': 'lines', 'type': {'type': 'array', 'items': {'type': 'record', 'name': 'Line',"
+                + " 'fields': [" + fields + "]}}}")
+                .apply("{'lines': [" + String.join(", ", Collections.nCopies(200, "{'f0': 'ab'}")) + "]}");
+
+        add(Collections.nCopies(1_500, order).toArray(byte[][]::new));
+
+        assertEquals(1_500, table.load().rows());
     }
 
     @Test
@@ -206,6 +257,6 @@ class ColumnsTest {
         add(Collections.nCopies(100, value).toArray(byte[][]::new));
         table.mergeAll();
 
-        assertEquals(100, TableDraft.rows(table.load().dataFiles()));
+        assertEquals(100, table.load().rows());
     }
 }

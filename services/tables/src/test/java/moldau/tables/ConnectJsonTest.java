@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import moldau.client.Received;
-import moldau.records.subject.SchemaType;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;
-import moldau.tables.rows.RecordFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,12 +48,12 @@ class ConnectJsonTest {
 
     @Test
     void changesWithoutASchemaStopTheTableUntilTheUserDescribesTheirRows() throws Exception {
+        table.stopsIfNothingFits();
         Received[] changes = {plain("1", "c", "{'id':1}"), plain("2", "c", "{'id':2}"), plain("1", "d", "null")};
-        assertTrue(assertThrows(TableStop.class, () -> table.add(changes)).getMessage().contains("--schema"));
+        assertTrue(assertThrows(TableStop.class, () -> table.add(changes)).getMessage().contains("send schemas"));
 
-        table.format = RecordFormat.AUTO.withSchema(SchemaType.JSON,
-                "{\"properties\": {\"id\": {\"type\": \"integer\"}}}");
-        table.add(changes);
+        table.describe("{'properties': {'id': {'type': 'integer'}}}");
+        table.add();
 
         assertEquals(List.of("2 | 2"), table.rows("_key, id"));
     }

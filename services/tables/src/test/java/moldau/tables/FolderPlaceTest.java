@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import moldau.tables.place.TableDraft;
 import moldau.tables.place.TableSweep;
 import moldau.tables.place.TableVersion;
+import moldau.tables.round.SnapshotExpiry;
 import moldau.tables.round.StopRules;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableRecord;
@@ -71,7 +73,7 @@ class FolderPlaceTest {
     @Test
     void ofTwoRoundsOnOneVersionOnlyTheFirstLands() throws Exception {
         TableVersion base = table.load();
-        TableDraft late = table.draft(base, table.record("k", utf8("late")));
+        TableDraft late = table.draft(base, List.of(table.record("k", utf8("late"))));
         add("first");
 
         assertFalse(commit(base, late));
@@ -81,7 +83,7 @@ class FolderPlaceTest {
     @Test
     void aWriterThatFindsItsVersionDeletedDoesNotBelieveItsCommit() throws Exception {
         TableVersion base = table.load();
-        TableDraft late = table.draft(base, table.record("k", utf8("late")));
+        TableDraft late = table.draft(base, List.of(table.record("k", utf8("late"))));
         add("first");
         add("second");
         Files.delete(table.folder.resolve("metadata/v2.metadata.json"));
@@ -106,14 +108,14 @@ class FolderPlaceTest {
     void aSweepDeletesOurLeftoversAndSparesOthersFiles() throws Exception {
         add("first");
         add("second");
-        table.draft(table.load(), table.record("k", utf8("killed")));
+        table.draft(table.load(), List.of(table.record("k", utf8("killed"))));
         table.mergeAll();
         Files.writeString(table.folder.resolve("data/of-spark.parquet"), "not yet committed");
         Files.writeString(table.folder.resolve("metadata/v3.metadata.json.moldau-killed.part"), "{");
 
         sweep();
 
-        String kept = table.load().dataFiles().getFirst().location().replaceFirst(".*/", "");
+        String kept = table.files().getFirst().data().location().replaceFirst(".*/", "");
         assertEquals(Set.of(kept, "of-spark.parquet"), files("data"));
         assertEquals(2, files("metadata").stream().filter(each -> each.contains("snap-")).count());
         assertFalse(files("metadata").stream().anyMatch(each -> each.endsWith(".part")));
@@ -138,8 +140,20 @@ class FolderPlaceTest {
         TableMetadata metadata = table.load().metadata();
         long secondMs = metadata.currentSnapshot().timestampMillis();
 
-        assertEquals(firstMs, TableUpkeep.expiryMs(metadata, 1_000, secondMs + 999));
-        assertEquals(secondMs, TableUpkeep.expiryMs(metadata, 1_000, secondMs + 1_000));
+        assertEquals(firstMs, SnapshotExpiry.of(metadata, 1_000).expiryMs(secondMs + 999));
+        assertEquals(secondMs, SnapshotExpiry.of(metadata, 1_000).expiryMs(secondMs + 1_000));
+    }
+
+    @Test
+    void snapshotsStayForAsLongAsTheTableOrTheWriterSays() {
+        TableMetadata plain = table.load().metadata();
+        TableMetadata week = plain.replaceProperties(Map.of("history.expire.max-snapshot-age-ms", "604800000"));
+        TableMetadata minute = plain.replaceProperties(Map.of("history.expire.max-snapshot-age-ms", "60000"));
+
+        assertEquals(List.of(3_600_000L, 5L, 604_800_000L, 604_800_000L, 60_000L, 90_000L),
+                Stream.of(SnapshotExpiry.of(plain, -1), SnapshotExpiry.of(plain, 5), SnapshotExpiry.of(week, -1),
+                        SnapshotExpiry.of(week, 5), SnapshotExpiry.of(minute, -1), SnapshotExpiry.of(minute, 90_000))
+                        .map(SnapshotExpiry::keepMs).toList());
     }
 
     @Test
@@ -148,21 +162,21 @@ class FolderPlaceTest {
         add("second");
         TableRecord own = TableRecord.of(table.load().metadata().properties());
         var idle = new TableRecord(own.topic(), own.mode(), own.progress(), own.last(), 0, 1_001);
-        assertFalse(TableUpkeep.hasFilesToExpire(table.load().metadata(), idle, 1_000));
+        assertFalse(SnapshotExpiry.of(table.load().metadata(), 1_000).hasFilesToExpire(idle));
 
         table.mergeAll();
 
-        assertTrue(TableUpkeep.hasFilesToExpire(table.load().metadata(), idle, 1_000));
+        assertTrue(SnapshotExpiry.of(table.load().metadata(), 1_000).hasFilesToExpire(idle));
     }
 
     @Test
     void smallFilesAreMergedWhenThereAreEight() throws Exception {
         for (int i = 0; i < 7; i++) add("row");
-        assertEquals(List.of(), TableUpkeep.toMerge(table.load().dataFiles()));
+        assertEquals(List.of(), TableUpkeep.toMerge(table.files(), table.load().metadata(), 0));
 
         add("row");
 
-        assertEquals(8, TableUpkeep.toMerge(table.load().dataFiles()).size());
+        assertEquals(8, TableUpkeep.toMerge(table.files(), table.load().metadata(), 0).size());
     }
 
     @Test
@@ -203,7 +217,8 @@ class FolderPlaceTest {
     }
 
     private static List<TableStop.Cause> stops(TableMetadata ours, TableMetadata changed) {
-        return StopRules.of(changed, TableRecord.of(ours.properties()), null).stream().map(TableStop::reason).toList();
+        return StopRules.of(changed, TableRecord.of(ours.properties()), () -> null, null).stream()
+                .map(TableStop::reason).toList();
     }
 
     @Test

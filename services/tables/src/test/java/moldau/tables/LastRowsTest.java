@@ -5,22 +5,35 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.records.subject.SchemaType;
+import moldau.records.value.ReadAs;
+import moldau.tables.round.DeletedKeys;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;
+import moldau.tables.round.TableUpkeep;
+import moldau.tables.rows.RecordFormat;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A table with the last row of each key.
@@ -45,6 +58,7 @@ class LastRowsTest {
     void aTableEndsEqualToItsSource(long seed) throws Exception {
         Function<String, byte[]> envelope = envelope();
         var random = new Random(seed);
+        table.deletesByPosition = seed > 1;
         var source = new TreeMap<String, String>();
         var texts = new HashMap<String, String>();
         for (int round = 0, version = 0; round < 6; round++) {
@@ -64,10 +78,12 @@ class LastRowsTest {
                         "{'n': " + version + ", 'text': " + (text == null ? null : "'" + text + "'") + "}"))));
             }
             table.add(records.toArray(Received[]::new));
+            if (random.nextInt(3) == 0) table.restart();
+            if (random.nextInt(4) == 0 && !source.isEmpty()) table.mergeAll();
 
             assertEquals(List.copyOf(source.values()), table.rows("_key, n, text").stream().sorted().toList());
         }
-        assertEquals("n int, text string", table.columns());
+        assertEquals("n long, text string", table.columns());
     }
 
     @Test
@@ -88,14 +104,6 @@ class LastRowsTest {
         assertEquals(List.of("a" + incomplete, "b | 2 | sent | null"), table.rows(cells));
     }
 
-    @Test
-    void aTruncationStopsTheTable() {
-        Received truncation = table.record(null, envelope().apply(change("t", "null")));
-
-        assertEquals(TableStop.Cause.TRUNCATED_SOURCE,
-                assertThrows(TableStop.class, () -> table.add(truncation)).reason());
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theLaterOffsetWinsInAPartitionAndTheLaterTimeBetweenThem(boolean isOneRound) throws Exception {
@@ -107,6 +115,87 @@ class LastRowsTest {
         else for (Received each : records) table.add(each);
 
         assertEquals(List.of("b | new", "a | second"), table.rows("_key, _value"));
+    }
+
+    @Test
+    void aDeletedKeyDoesNotComeBackFromAnotherPartition() throws Exception {
+        table.add(table.record(1, 9, utf8("a"), null), table.record(1, 9, utf8("b"), null));
+        for (int each = 0; each < 5; each++) table.add(table.record(1, 10, utf8("other" + each), null));
+        table.restart();
+
+        table.add(table.record(0, 8, utf8("a"), utf8("older")), table.record(0, 10, utf8("b"), utf8("newer")));
+
+        assertEquals(List.of("b | newer"), table.rows("_key, _value"));
+        assertEquals(2, DeletedKeys.of(table.load().metadata().properties()).size(), "files after their merges");
+    }
+
+    @Test
+    void aCommitWritesOnlyItsRowsAndTheirPositionsUntilHalfOfAFileIsGone() throws Exception {
+        table.deletesByPosition = true;
+        table.add(updates(0, 5_000));
+        String first = table.files().getFirst().data().location();
+
+        for (int from = 0; from < 2_400; from += 400) table.add(updates(from, from + 400));
+
+        assertEquals(first, table.files().getFirst().data().location());
+        assertEquals(List.of(400L, 2_000L),
+                table.files().getFirst().deletes().stream().map(DeleteFile::recordCount).toList());
+        assertEquals(List.of(), toMerge(System.currentTimeMillis()));
+        assertEquals(List.of(first), toMerge(System.currentTimeMillis() + Duration.ofDays(1).toMillis()));
+        table.add(updates(2_400, 2_500));
+        table.add(table.record("key 2500", null));
+        assertEquals(4_999, new HashSet<>(table.rows("_key")).size());
+        assertEquals(4_999, table.rows("_key").size());
+    }
+
+    private Received[] updates(int from, int end) {
+        return IntStream.range(from, end).mapToObj(each -> table.record("key " + each, utf8("value")))
+                .toArray(Received[]::new);
+    }
+
+    private List<String> toMerge(long nowMs) {
+        return TableUpkeep.toMerge(table.files(), table.load().metadata(), nowMs).stream()
+                .map(each -> each.data().location()).toList();
+    }
+
+    @Test
+    void filesAreSortedByKey() throws Exception {
+        table.add(Stream.of("ž", "b", "Z", null, "a").map(each -> table.record(each, utf8("1")))
+                .toArray(Received[]::new));
+
+        DataFile file = table.files().getFirst().data();
+        assertEquals(table.load().metadata().defaultSortOrderId(), file.sortOrderId());
+        assertEquals(List.of("null", "Z", "a", "b", "ž"), table.keysAsStored(file));
+    }
+
+    @Test
+    void longsAreNotTakenForKeysWithASchema() throws Exception {
+        table.schema(SchemaType.PROTOBUF, "syntax = 'proto3'; message Order { int64 id = 1; }");
+
+        table.add(LongStream.range(1 << 24, (1 << 24) + 3_000).mapToObj(this::withLongKey).toArray(Received[]::new));
+
+        assertEquals(3_000, table.rows("_key").stream().filter(each -> each.startsWith("0x")).distinct().count());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders-key, 10000", "orders-value, 0x0000000001a09c01", "others-key,"})
+    void aKeyOfEightBytesHasASchemaOnlyIfItsSubjectSaysSo(String subject, String text) throws Exception {
+        table.subjects.put(1, subject);
+        Received record = table.record(0, 1, table.schema(SchemaType.AVRO, "'int'").apply("10000"), utf8("1"));
+        if (text == null) {
+            assertEquals(TableStop.Cause.AMBIGUOUS_KEYS,
+                    assertThrows(TableStop.class, () -> table.add(record)).reason());
+            table.format = new RecordFormat(ReadAs.SCHEMA, ReadAs.AUTO, null, "");
+            table.add();
+        } else {
+            table.add(record);
+        }
+
+        assertEquals(List.of(text == null ? "10000" : text), table.rows("_key"));
+    }
+
+    private Received withLongKey(long key) {
+        return table.record(0, 1, ByteBuffer.allocate(Long.BYTES).putLong(key).array(), utf8("1"));
     }
 
     @Test
@@ -128,13 +217,13 @@ class LastRowsTest {
     void recordsWithoutKeysAreKeptAsErrorsAndOnlyTouchedFilesAreRewritten() throws Exception {
         table.add(table.record("a", utf8("1")), table.record(null, utf8("2")), table.record(null, null));
         table.add(table.record("b", utf8("3")));
-        String untouched = table.load().dataFiles().getLast().location();
+        String untouched = table.files().getLast().data().location();
 
         table.add(table.record("a", null));
 
         assertEquals(List.of("null | 2 | the record has no key", "null | null | the record has no key",
                 "b | null | null"), table.rows("_key, _raw, _error"));
-        assertEquals(untouched, table.load().dataFiles().getFirst().location());
+        assertEquals(untouched, table.files().getFirst().data().location());
     }
 
     private Function<String, byte[]> envelope() {

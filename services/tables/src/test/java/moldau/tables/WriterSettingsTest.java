@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 class WriterSettingsTest {
     @Test
     void byDefaultATableReadsAgainBeforeCompactionMayRemoveATombstone() {
-        var settings = new WriterSettings(-1, WriterSettings.KEEP_MS, WriterSettings.ROUND_BYTES, 256, "group");
+        var settings = new WriterSettings(-1, -1, WriterSettings.ROUND_BYTES, 256, "group");
 
-        assertEquals(List.of(299_000L, 299_000L, 75_000L, 15_000L), Stream.of(-1L, 86_400_000L, 300_000L, 0L)
+        assertEquals(List.of(29_000L, 29_000L, 19_000L, 14_000L), Stream.of(-1L, 86_400_000L, 80_000L, 0L)
                 .map(tombstoneMs -> settings.pauseMs(TableMode.LATEST, 1_000, tombstoneMs)).toList());
     }
 }

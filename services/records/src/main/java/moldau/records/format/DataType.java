@@ -3,6 +3,7 @@ package moldau.records.format;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -194,6 +195,8 @@ public sealed interface DataType {
     final class Fields implements DataType {
         private final Map<String, DataType> types = new LinkedHashMap<>();
         private final Map<String, Declaration> declarations = new HashMap<>();
+        /// The fields that JSON Schema's `required` names. They may still be null.
+        private final Set<String> demanded = new HashSet<>();
         private final String name;
         private final ConnectMetadata connect;
         /// Null unless it is a record of Avro.
@@ -217,7 +220,18 @@ public sealed interface DataType {
             avro = rules;
         }
 
-        Set<String> aliasesOf(String field) {
+        /// Called only while the type is being built from a schema.
+        public void demand(String field) {
+            demanded.add(field);
+        }
+
+        /// Whether an object must have this field, if only as null.
+        public boolean demands(String field) {
+            return demanded.contains(field);
+        }
+
+        /// The names that a field of an Avro record has had before.
+        public Set<String> aliasesOf(String field) {
             return avro == null ? Set.of() : avro.fieldAliases.apply(field);
         }
 

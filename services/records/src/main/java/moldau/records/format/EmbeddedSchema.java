@@ -3,6 +3,7 @@ package moldau.records.format;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Printable;
@@ -64,12 +65,15 @@ public record EmbeddedSchema(ByteBuffer schema, ByteBuffer payload) {
             case "bytes" -> Simple.BYTES;
             case "array" -> new DataType.ListOf(declaration(schema.get("items")));
             case "map" -> map(schema);
-            case "struct" -> struct(schema.get("fields"));
+            case "struct" -> struct(schema.get("fields"), schema.get("name"));
             default -> throw invalid("each type in the value's own schema", "one of Kafka Connect's", name);
         };
         LogicalType logical = LogicalType.named(String.valueOf(schema.get("name")));
         Object scale = schema.get("parameters") instanceof Map<?, ?> all ? all.get(ConnectMetadata.SCALE) : null;
-        return Declaration.of(logical == null ? type : logical.on(type, ConnectMetadata.integer(scale)));
+        Object byDefault = schema.get("default");
+        return new Declaration(logical == null ? type : logical.on(type, ConnectMetadata.integer(scale)),
+                Boolean.FALSE.equals(schema.get("optional")),
+                byDefault == null ? Declaration.NO_DEFAULT : () -> byDefault, ConnectMetadata.NONE);
     }
 
     /// A map whose keys are no strings is written as a list of pairs, and gets no type.
@@ -79,9 +83,10 @@ public record EmbeddedSchema(ByteBuffer schema, ByteBuffer payload) {
         return item.type() == Simple.ANY ? Simple.ANY : new DataType.MapOf(item);
     }
 
-    private static DataType struct(Object fields) {
+    private static DataType struct(Object fields, Object typeName) {
         if (!(fields instanceof List<?> list)) throw invalid("the fields of a struct", "a list", fields);
-        var struct = new DataType.Fields(null, ConnectMetadata.NONE);
+        var struct = new DataType.Fields(null,
+                ConnectMetadata.of(Collections.singletonMap(ConnectMetadata.NAME, typeName)));
         for (Object each : list) {
             if (!(each instanceof Map<?, ?> field && field.get("field") instanceof String name)) {
                 throw invalid("each field of a struct", "an object with a name", each);

@@ -61,6 +61,11 @@ public final class ValuePlan {
                 writer.countsTimes(), new HashMap<>());
     }
 
+    /// How the writer's schema stores the values.
+    public DataType storedType() {
+        return written.type();
+    }
+
     /// Whether no schema says anything about the values.
     public boolean isOpen() {
         return written == Declaration.OPEN && latest == Declaration.OPEN;

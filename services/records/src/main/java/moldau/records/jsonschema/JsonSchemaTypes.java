@@ -101,6 +101,7 @@ final class JsonSchemaTypes {
             if (!(branch instanceof DataType.Fields object) || unfinished.contains(object)) return type;
             for (String name : object.types().keySet()) {
                 all.add(name, (isChoice ? Declaration.OPEN : object.declaration(name)).withType(type.field(name)));
+                if (!isChoice && object.demands(name)) all.demand(name);
             }
         }
         return all;
@@ -139,6 +140,7 @@ final class JsonSchemaTypes {
         found.put(schema, fields);
         unfinished.add(fields);
         for (var each : keywords.map("properties").entrySet()) fields.add(each.getKey(), declaration(each.getValue()));
+        for (Object each : keywords.list("required")) fields.demand(String.valueOf(each));
         unfinished.remove(fields);
         return fields;
     }

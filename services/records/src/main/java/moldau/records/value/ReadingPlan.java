@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import moldau.base.Printable;
+import moldau.records.format.DataType;
 import moldau.records.format.JsonReading;
 import moldau.records.format.JsonSpelling;
 import moldau.records.format.MeaningSink;
@@ -136,6 +137,11 @@ public final class ReadingPlan {
 
     public String message() {
         return message;
+    }
+
+    /// How the writer's schema stores the values, with the defaults and former names of its fields.
+    public DataType storedType() {
+        return written.storedType();
     }
 
     boolean evolves() {

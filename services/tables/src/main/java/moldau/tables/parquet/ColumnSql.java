@@ -5,9 +5,9 @@ import static moldau.tables.parquet.RoundDatabase.name;
 
 import java.util.ArrayList;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import moldau.records.json.PlainJson;
 import moldau.tables.rows.RowFile;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
@@ -32,15 +32,27 @@ final class ColumnSql {
             types.add(literal(field) + ": " + literal(type));
             cells.add(name(field));
         });
-        return "select " + String.join(", ", cells) + " from read_json(" + literal(rows.path())
+        return "select " + String.join(", ", cells) + " from read_json("
+                + rows.paths().stream().map(RoundDatabase::literal).collect(Collectors.joining(", ", "[", "]"))
                 + ", format = 'newline_delimited', hive_partitioning = false, maximum_object_size = "
                 + Math.max(rows.longestRow(), 1 << 20) + ", columns = {" + String.join(", ", types) + "})";
     }
 
-    /// The cells of an earlier file, which may lack columns or have narrower ones. DuckDB casts structs by name.
-    static String widened(Schema schema, Set<String> present) {
-        return joined(schema.asStruct(), each -> "cast(" + (present.contains(each.name()) ? name(each.name()) : "null")
-                + " as " + type(each.type()) + ") as " + name(each.name()));
+    /// The value of one cell, as a `RowFile` spells it.
+    static String constant(String spelled, Type type) {
+        String staged = "from_json(" + literal("{\"v\":" + spelled + "}") + ", "
+                + literal(PlainJson.write(Map.of("v", stagedType(type)))) + ")";
+        return converted(part(staged, "v"), type, 0);
+    }
+
+    /// A date or a timestamp as the integer that Iceberg stores, or an integer itself. Null for other columns.
+    static String count(NestedField column) {
+        return switch (column.type().typeId()) {
+            case INTEGER, LONG -> name(column.name());
+            case DATE -> "(" + name(column.name()) + " - date '1970-01-01')";
+            case TIMESTAMP -> "epoch_us(" + name(column.name()) + ")";
+            default -> null;
+        };
     }
 
     /// The value of `COPY`'s option `field_ids`. Readers find a column in a file by its id.
@@ -102,7 +114,7 @@ final class ColumnSql {
         };
     }
 
-    private static String part(String struct, Object field) {
+    static String part(String struct, Object field) {
         return "struct_extract(" + struct + ", " + literal(field) + ")";
     }
 

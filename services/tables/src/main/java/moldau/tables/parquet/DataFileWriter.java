@@ -5,134 +5,128 @@ import static moldau.tables.parquet.RoundDatabase.name;
 import static moldau.tables.parquet.RoundDatabase.rowsOf;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import moldau.base.os.FileTree;
-import moldau.tables.place.TableFiles;
+import moldau.tables.columns.RecordColumns;
+import moldau.tables.round.TableLayout;
 import moldau.tables.round.TableUpkeep;
-import moldau.tables.rows.RecordColumns;
 import moldau.tables.rows.RowFile;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.Metrics;
-import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.PartitionData;
 import org.apache.iceberg.Schema;
-import org.apache.iceberg.types.Conversions;
-import org.apache.iceberg.types.Type;
+import org.apache.iceberg.SortOrder;
+import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
-/// Writes rows into new data files of a table, and reads its earlier ones.
+/// Writes rows into new data files, with the columns, the partitions and the order that a version of a table has.
 public final class DataFileWriter {
-    private static final int BOUNDED_COLUMNS_MAX = 100;
+    private static final String DAY = name("#day");
 
+    private final RoundFiles round;
     private final RoundDatabase database;
-    private final TableFiles files;
+    private final TableMetadata table;
     private final Schema schema;
-    private final KeyCopies keys;
-    private int downloads;
 
-    /// @param keys null unless the table has the last row of each key
-    public DataFileWriter(RoundDatabase database, TableFiles files, Schema schema, KeyCopies keys) {
-        this.database = database;
-        this.files = files;
-        this.schema = schema;
-        this.keys = keys;
+    public DataFileWriter(RoundFiles round, TableMetadata table) {
+        this.round = round;
+        this.database = round.database();
+        this.table = table;
+        this.schema = table.schema();
     }
 
     public List<DataFile> append(RowFile rows) throws SQLException, IOException {
         return rows.rows() == 0 ? List.of() : write(ColumnSql.read(rows, schema, Map.of()));
     }
 
-    public List<DataFile> merge(List<DataFile> small) throws SQLException, IOException {
-        var parts = new ArrayList<String>();
-        for (DataFile each : small) parts.add(select(download(each)));
-        return write(String.join(" union all ", parts));
-    }
-
-    Path download(DataFile file) throws IOException {
-        Path copy = database.file("download-" + downloads++ + ".parquet");
-        files.download(file, copy);
-        return copy;
-    }
-
-    /// A query for the rows of a downloaded file, with today's columns.
-    String select(Path copy) throws SQLException {
-        Set<String> present = database.query("describe from " + rowsOf(List.of(copy))).stream().map(row -> row[0])
-                .collect(Collectors.toSet());
-        return "select " + ColumnSql.widened(schema, present) + " from " + rowsOf(List.of(copy));
-    }
-
-    /// Uploads the query's rows, in no file if it has none.
+    /// Uploads the rows of a query that has at least the table's columns, in no file if it has none.
     List<DataFile> write(String query) throws SQLException, IOException {
-        Path folder = database.file("new");
+        NestedField column = TableLayout.dayColumn(table);
+        if (column == null) return write(query, null);
+        Path staged = database.newFile();
+        database.copy("select *, " + dayOf(column) + " as " + DAY + " from (" + query + ")", staged);
+        List<String[]> days = database.query("select distinct " + DAY + " from " + rowsOf(List.of(staged)));
+        Path byDay = days.size() > 2 ? sortedByDay(staged) : staged;
+        var written = new ArrayList<DataFile>();
+        for (String[] each : days) {
+            var partition = new PartitionData(table.spec().partitionType());
+            partition.set(0, each[0] == null ? null : Integer.valueOf(each[0]));
+            written.addAll(write("from " + rowsOf(List.of(byDay)) + " where " + DAY
+                    + (each[0] == null ? " is null" : " = " + each[0]), partition));
+        }
+        Files.delete(byDay);
+        return written;
+    }
+
+    /// DuckDB's division rounds towards zero, and a day before 1970 begins earlier.
+    private static String dayOf(NestedField column) {
+        String count = ColumnSql.count(column);
+        return column.type() instanceof Types.DateType ? count
+                : "(%s // %d - (%1$s %% %2$d < 0)::int)".formatted(count, TimeUnit.DAYS.toMicros(1));
+    }
+
+    /// Lets the query for one day skip the row groups of the others.
+    private Path sortedByDay(Path staged) throws SQLException, IOException {
+        Path sorted = database.newFile();
+        try {
+            database.copy("from " + rowsOf(List.of(staged)) + " order by " + DAY, sorted);
+        } catch (SQLException e) {
+            if (!RoundDatabase.isOutOfMemory(e)) throw e;
+            return staged;
+        }
+        Files.delete(staged);
+        return sorted;
+    }
+
+    /// @param partition null if the table has none
+    private List<DataFile> write(String query, PartitionData partition) throws SQLException, IOException {
+        String rows = "select " + ColumnSql.joined(schema.asStruct(), each -> name(each.name()))
+                + " from (" + query + ")";
+        if (!TableLayout.isSortedByKey(table)) return upload(copied(rows), partition, false);
+        Path sorted;
+        try {
+            sorted = copied(rows + " order by " + RecordColumns.KEY + " nulls first");
+        } catch (SQLException e) {
+            // DuckDB sorts thousands of rows at once, however large they are. The order only helps readers.
+            if (!RoundDatabase.isOutOfMemory(e)) throw e;
+            return upload(copied(rows), partition, false);
+        }
+        return upload(sorted, partition, true);
+    }
+
+    private Path copied(String query) throws SQLException {
+        Path folder = database.newFile();
         database.execute("copy (" + query + ") to " + literal(folder) + " (format parquet, compression zstd,"
                 + " compression_level 1, write_bloom_filter false, row_group_size_bytes '" + database.rowGroupMb()
                 + "MB', file_size_bytes " + TableUpkeep.FILE_BYTES + ", field_ids " + ColumnSql.fieldIds(schema) + ")");
+        return folder;
+    }
+
+    private List<DataFile> upload(Path folder, PartitionData partition, boolean isSorted)
+            throws SQLException, IOException {
         var written = new ArrayList<DataFile>();
         try (Stream<Path> all = Files.list(folder)) {
             for (Path each : all.sorted().toList()) {
-                Metrics metrics = metrics(each);
+                Metrics metrics = FileMetrics.of(database, each, schema, isSorted);
                 if (metrics.recordCount() == 0) continue;
-                written.add(DataFiles.builder(PartitionSpec.unpartitioned()).withFormat(FileFormat.PARQUET)
-                        .withPath(files.upload(each)).withFileSizeInBytes(Files.size(each)).withMetrics(metrics)
+                written.add(DataFiles.builder(table.spec()).withFormat(FileFormat.PARQUET).withPartition(partition)
+                        .withSortOrder(isSorted ? table.sortOrder() : SortOrder.unsorted())
+                        .withPath(round.files().upload(each)).withFileSizeInBytes(Files.size(each)).withMetrics(metrics)
                         .build());
-                if (keys != null) keys.add(database, written.getLast(), each);
+                if (round.keys() != null) round.keys().add(database, written.getLast(), rowsOf(List.of(each)));
             }
         }
         FileTree.delete(folder);
         return written;
-    }
-
-    /// The table has no partitions, so readers skip files by the bounds of their times and integers. With the count of
-    /// `_error`, they find the rows with errors as quickly.
-    private Metrics metrics(Path file) throws SQLException {
-        List<NestedField> columns = schema.columns().reversed().stream()
-                .filter(each -> count(each) != null || each.name().equals(RecordColumns.ERROR))
-                .limit(BOUNDED_COLUMNS_MAX).toList();
-        String figures = ColumnSql.joined(Types.StructType.of(columns),
-                each -> "count(%s), min(%s), max(%2$s)".formatted(name(each.name()), count(each)));
-        String[] found = database.query("select count(*), " + figures + " from " + rowsOf(List.of(file))).getFirst();
-        long rows = Long.parseLong(found[0]);
-        var values = new HashMap<Integer, Long>();
-        var nulls = new HashMap<Integer, Long>();
-        var lower = new HashMap<Integer, ByteBuffer>();
-        var upper = new HashMap<Integer, ByteBuffer>();
-        int at = 1;
-        for (NestedField each : columns) {
-            values.put(each.fieldId(), rows);
-            nulls.put(each.fieldId(), rows - Long.parseLong(found[at]));
-            if (found[at + 1] != null) {
-                lower.put(each.fieldId(), bound(each.type(), found[at + 1]));
-                upper.put(each.fieldId(), bound(each.type(), found[at + 2]));
-            }
-            at += 3;
-        }
-        return new Metrics(rows, null, values, nulls, null, lower, upper);
-    }
-
-    /// The column as the integer that Iceberg stores, or null if it is none.
-    private static String count(NestedField column) {
-        return switch (column.type().typeId()) {
-            case INTEGER, LONG -> name(column.name());
-            case DATE -> name(column.name()) + " - date '1970-01-01'";
-            case TIMESTAMP -> "epoch_us(" + name(column.name()) + ")";
-            default -> null;
-        };
-    }
-
-    private static ByteBuffer bound(Type type, String number) {
-        boolean isShort = type.typeId() == Type.TypeID.INTEGER || type.typeId() == Type.TypeID.DATE;
-        return Conversions.toByteBuffer(type, isShort ? (Object) Integer.valueOf(number) : Long.valueOf(number));
     }
 }

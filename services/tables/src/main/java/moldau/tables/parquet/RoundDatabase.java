@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import moldau.base.os.FileTree;
+import org.duckdb.DuckDBAppender;
+import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
+import org.roaringbitmap.IntIterator;
+import org.roaringbitmap.RoaringBitmap;
 
 /// DuckDB and its temporary files, for one round. It loads no extension, and reaches only the `WorkFolder`.
 public final class RoundDatabase implements AutoCloseable {
@@ -23,6 +27,12 @@ public final class RoundDatabase implements AutoCloseable {
     private final int memoryMb;
     /// Null until the first statement, because most rounds of a quiet table have none.
     private Connection connection;
+    private int names;
+
+    /// Takes the rows of a result, one after the other. It must not use the database.
+    interface RowTaker {
+        void take(ResultSet row) throws SQLException, IOException;
+    }
 
     /// @param memoryMb what DuckDB may hold before it spills to files
     public RoundDatabase(WorkFolder work, int memoryMb) throws IOException {
@@ -33,6 +43,17 @@ public final class RoundDatabase implements AutoCloseable {
 
     public Path file(String name) {
         return folder.resolve(name);
+    }
+
+    /// A file that no other part of the round uses.
+    Path newFile() {
+        return file("file-" + ++names);
+    }
+
+    /// Whether DuckDB or Java has found too little memory for a step.
+    public static boolean isOutOfMemory(Throwable failure) {
+        return failure instanceof OutOfMemoryError
+                || failure instanceof SQLException && String.valueOf(failure.getMessage()).contains("Out of Memory");
     }
 
     int rowGroupMb() {
@@ -47,6 +68,7 @@ public final class RoundDatabase implements AutoCloseable {
                 "preserve_insertion_order")) {
             settings.put(each, "false");
         }
+        settings.put(DuckDBDriver.JDBC_STREAM_RESULTS, "true");
         settings.put("memory_limit", memoryMb + "MiB");
         // One thread keeps the rows in their order, and needs the least memory and CPU for each.
         settings.put("threads", "1");
@@ -78,6 +100,28 @@ public final class RoundDatabase implements AutoCloseable {
             }
             return rows;
         }
+    }
+
+    long number(String sql) throws SQLException {
+        return Long.parseLong(query(sql).getFirst()[0]);
+    }
+
+    void stream(String sql, RowTaker taker) throws SQLException, IOException {
+        try (Statement statement = connection().createStatement(); ResultSet result = statement.executeQuery(sql)) {
+            while (result.next()) taker.take(result);
+        }
+    }
+
+    /// Creates a table with these numbers in its column `n`, and returns its name.
+    String tableOf(RoaringBitmap numbers) throws SQLException {
+        String table = "numbers_" + ++names;
+        execute("create table " + table + " (n bigint)");
+        try (DuckDBAppender appender = connection().unwrap(DuckDBConnection.class).createAppender(table)) {
+            for (IntIterator each = numbers.getIntIterator(); each.hasNext();) {
+                appender.beginRow().append((long) each.next()).endRow();
+            }
+        }
+        return table;
     }
 
     /// Writes a temporary Parquet file.

@@ -1,24 +1,32 @@
 package moldau.tables.place;
 
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import moldau.tables.columns.RecordColumns;
+import moldau.tables.columns.TableColumns;
+import moldau.tables.round.FileChange;
 import moldau.tables.round.LastCommit;
+import moldau.tables.round.TableLayout;
 import moldau.tables.round.TableProgress;
 import moldau.tables.round.TableRecord;
+import moldau.tables.round.TableStop;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.BaseTable;
-import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.ExpireSnapshots;
 import org.apache.iceberg.LocationProviders;
-import org.apache.iceberg.OverwriteFiles;
 import org.apache.iceberg.RewriteFiles;
+import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.SnapshotUpdate;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
+import org.apache.iceberg.UpdatePartitionSpec;
+import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.LocationProvider;
+import org.apache.iceberg.types.Types.NestedField;
 
 /// The next version of a table, made in memory with one new snapshot.
 ///
@@ -34,11 +42,35 @@ public final class TableDraft {
         this.metadata = base.metadata();
     }
 
-    public TableDraft withSchema(Schema schema) {
-        if (schema.sameSchema(metadata.schema())) return this;
-        int lastId = Math.max(metadata.lastColumnId(), schema.highestFieldId());
-        metadata = TableMetadata.buildFrom(metadata).setCurrentSchema(schema, lastId).build();
+    /// @throws TableStop if the table's partitions or order need a column that is not among them
+    public TableDraft with(TableColumns columns) {
+        Schema schema = columns.schema();
+        if (!schema.sameSchema(metadata.schema())) {
+            TableLayout.expectKeptBy(schema, metadata);
+            int lastId = Math.max(metadata.lastColumnId(), schema.highestFieldId());
+            metadata = TableMetadata.buildFrom(metadata).setCurrentSchema(schema, lastId).build();
+        }
+        return with(columns.properties());
+    }
+
+    /// Partitions the files that are written from now on.
+    public TableDraft partitionedByDayOf(String column) {
+        if (TableLayout.dayColumn(metadata) instanceof NestedField now && now.name().equals(column)) return this;
+        UpdatePartitionSpec update = table.updateSpec();
+        metadata.spec().fields().forEach(each -> update.removeField(each.name()));
+        update.addField(Expressions.day(column)).commit();
         return this;
+    }
+
+    /// Leaves an order alone that the table's owner has chosen.
+    public TableDraft sortedByKey() {
+        if (metadata.sortOrder().isUnsorted()) table.replaceSortOrder().asc(RecordColumns.KEY).commit();
+        return this;
+    }
+
+    /// The table as it is drafted so far.
+    public TableMetadata drafted() {
+        return metadata;
     }
 
     public TableDraft with(Map<String, String> properties) {
@@ -59,40 +91,43 @@ public final class TableDraft {
 
     /// Ends the draft with a snapshot that changes no row.
     public TableDraft unchanged() {
-        return changing(List.of(), List.of());
+        return changing(new FileChange());
     }
 
     /// Ends the draft with a snapshot that has other rows.
-    public TableDraft changing(List<DataFile> removed, List<DataFile> added) {
-        if (removed.isEmpty()) {
+    public TableDraft changing(FileChange change) {
+        if (change.onlyAppends()) {
             AppendFiles append = table.newAppend();
-            added.forEach(append::appendFile);
-            return endedBy(append);
+            change.addedData().forEach(append::appendFile);
+            return endedBy(append, change);
         }
-        OverwriteFiles overwrite = table.newOverwrite();
-        removed.forEach(overwrite::deleteFile);
-        added.forEach(overwrite::addFile);
-        return endedBy(overwrite);
+        RowDelta delta = table.newRowDelta().validateFromSnapshot(snapshotId());
+        change.removedData().forEach(delta::removeRows);
+        removedDeletes(change).forEach(delta::removeDeletes);
+        change.addedData().forEach(delta::addRows);
+        change.addedDeletes().forEach(delta::addDeletes);
+        return endedBy(delta, change);
     }
 
     /// Ends the draft with a snapshot that has the same rows in other files.
-    public TableDraft replacing(List<DataFile> removed, List<DataFile> added) {
-        if (rows(removed) != rows(added)) {
-            throw new IllegalStateException("files with " + rows(removed) + " rows gave " + rows(added) + " rows");
-        }
+    public TableDraft replacing(FileChange change) {
+        assert change.addedDeletes().isEmpty();
         RewriteFiles rewrite = table.newRewrite().validateFromSnapshot(snapshotId());
-        removed.forEach(rewrite::deleteFile);
-        added.forEach(rewrite::addFile);
-        return endedBy(rewrite);
+        change.removedData().forEach(rewrite::deleteFile);
+        removedDeletes(change).forEach(rewrite::deleteFile);
+        change.addedData().forEach(rewrite::addFile);
+        return endedBy(rewrite, change);
     }
 
-    public static long rows(List<DataFile> files) {
-        return files.stream().mapToLong(DataFile::recordCount).sum();
+    private Stream<DeleteFile> removedDeletes(FileChange change) {
+        return Stream.concat(change.removedDeletes().stream(), base.contents().dangling().stream());
     }
 
-    private TableDraft endedBy(SnapshotUpdate<?> update) {
+    private TableDraft endedBy(SnapshotUpdate<?> update, FileChange change) {
         update.commit();
-        return with(LastCommit.describing(metadata).properties());
+        long rows = base.rows() < 0 ? -1 : base.rows() + change.rows();
+        return with(LastCommit.describing(metadata, rows).properties())
+                .with(Map.of(TableRecord.FORMAT, TableRecord.OWN_FORMAT));
     }
 
     /// Whether a later version of the table has this draft's snapshot.

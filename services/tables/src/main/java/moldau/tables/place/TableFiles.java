@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.objectstore.ObjectStore;
 import moldau.tables.round.TableStop;
-import org.apache.iceberg.DataFile;
+import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.inmemory.InMemoryInputFile;
 import org.apache.iceberg.inmemory.InMemoryOutputFile;
 import org.apache.iceberg.io.FileIO;
@@ -83,12 +83,16 @@ public final class TableFiles implements FileIO {
         folder.store().confirm(key, Map.of(key, size));
     }
 
-    public void download(DataFile file, Path to) throws IOException {
-        String key = key(file.location());
+    public void download(ContentFile<?> file, Path to) throws IOException {
+        download(file.location(), file.fileSizeInBytes(), to);
+    }
+
+    public void download(String location, long bytes, Path to) throws IOException {
+        String key = key(location);
         try (var out = FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            while (out.position() < file.fileSizeInBytes()) {
+            while (out.position() < bytes) {
                 ByteBuffer piece = folder.store().read(key, out.position(), PIECE_BYTES);
-                if (!piece.hasRemaining()) throw new IOException(file.location() + " is shorter than the table says");
+                if (!piece.hasRemaining()) throw new IOException(location + " is shorter than the table says");
                 while (piece.hasRemaining()) out.write(piece);
             }
         }

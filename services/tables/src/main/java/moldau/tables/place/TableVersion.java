@@ -3,25 +3,34 @@ package moldau.tables.place;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.tables.columns.RecordColumns;
+import moldau.tables.round.DeletedKeys;
+import moldau.tables.round.StopRules;
+import moldau.tables.round.TableContents;
+import moldau.tables.round.TableRecord;
+import moldau.tables.round.TableStop;
+import moldau.tables.round.TopicState;
 import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.ManifestContent;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.types.Types;
 
 /// One version of a table, as a round has loaded it.
 public abstract class TableVersion {
     private final TableMetadata metadata;
     private final TableFiles files;
-    private List<DataFile> dataFiles;
+    private TableContents contents;
 
     TableVersion(TableMetadata metadata, TableFolder folder) {
         this.metadata = metadata;
@@ -49,22 +58,41 @@ public abstract class TableVersion {
         return files;
     }
 
-    /// The files of the current snapshot, the oldest first.
-    public List<DataFile> dataFiles() {
-        if (dataFiles != null) return dataFiles;
-        var all = new ArrayList<DataFile>();
+    /// The files of the current snapshot. Of their statistics they keep those that the upkeep needs.
+    public TableContents contents() {
+        if (contents != null) return contents;
+        Set<Integer> ids = Stream.of(RecordColumns.TIMESTAMP, RecordColumns.ERROR).map(metadata.schema()::findField)
+                .filter(Objects::nonNull).map(Types.NestedField::fieldId).collect(Collectors.toSet());
+        var data = new ArrayList<DataFile>();
+        var deletes = new ArrayList<DeleteFile>();
         Snapshot current = metadata.currentSnapshot();
-        for (ManifestFile each : current == null ? List.<ManifestFile>of() : current.dataManifests(files)) {
-            readAll(ManifestFiles.read(each, files, metadata.specsById()), file -> all.add(file.copyWithoutStats()));
+        for (ManifestFile each : current == null ? List.<ManifestFile>of() : current.allManifests(files)) {
+            if (each.content() == ManifestContent.DATA) {
+                readAll(ManifestFiles.read(each, files, metadata.specsById()),
+                        file -> data.add(file.copyWithStats(ids)));
+            } else {
+                readAll(ManifestFiles.readDeleteManifest(each, files, metadata.specsById()),
+                        file -> deletes.add(file.copy()));
+            }
         }
-        all.sort(Comparator.comparing(DataFile::dataSequenceNumber));
-        dataFiles = all;
-        return all;
+        contents = TableContents.of(data, deletes);
+        return contents;
     }
 
-    /// The keys of all files that any snapshot needs.
+    /// The rows that a reader sees; -1 if that is unknown.
+    public long rows() {
+        return TableContents.rows(metadata, this::contents);
+    }
+
+    /// @param topic null to look only at the table
+    public List<TableStop> stops(TableRecord record, TopicState topic) {
+        return StopRules.of(metadata, record, this::contents, topic);
+    }
+
+    /// The keys of all files that any snapshot needs, or the table's properties name.
     Set<String> namedKeys() {
         var locations = new HashSet<String>();
+        for (DeletedKeys each : DeletedKeys.of(metadata.properties())) locations.add(each.location());
         for (Snapshot snapshot : metadata.snapshots()) {
             locations.add(snapshot.manifestListLocation());
             for (ManifestFile each : snapshot.allManifests(files)) {

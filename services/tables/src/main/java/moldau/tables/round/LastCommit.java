@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
-import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
@@ -24,11 +23,10 @@ public record LastCommit(long snapshotId, long sequenceNumber, long rows, String
     private static final String COLUMNS = "moldau.columns";
 
     /// Describes the table as it is.
-    public static LastCommit describing(TableMetadata table) {
+    public static LastCommit describing(TableMetadata table, long rows) {
         Snapshot current = table.currentSnapshot();
         return new LastCommit(current == null ? -1 : current.snapshotId(),
-                current == null ? 0 : current.sequenceNumber(), total(table, SnapshotSummary.TOTAL_RECORDS_PROP),
-                digest(table.schema()));
+                current == null ? 0 : current.sequenceNumber(), rows, digest(table.schema()));
     }
 
     public static LastCommit beforeFirst(Schema schema) {

@@ -15,10 +15,17 @@ public record Round(Step step, Task task) {
         NONE,
         /// Adds new records.
         READ,
-        /// Merges small files.
+        /// Merges small files, or writes one again without its deleted rows.
         MERGE,
+        /// Removes the rows that are older than the table keeps them.
+        EXPIRE,
         /// Expires snapshots, and deletes the files that no other snapshot names.
-        SWEEP
+        SWEEP;
+
+        /// Whether this is upkeep that writes data files.
+        public boolean rewritesFiles() {
+            return this == MERGE || this == EXPIRE;
+        }
     }
 
     public enum Step { LOAD, LIST, WRITE, COMMIT, CONFIRM, DELETE, LANDED, OVERTAKEN, IDLE }
@@ -31,7 +38,7 @@ public record Round(Step step, Task task) {
         assert step == Step.LOAD : this;
         Step next = switch (due) {
             case NONE -> Step.IDLE;
-            case READ, MERGE -> Step.WRITE;
+            case READ, MERGE, EXPIRE -> Step.WRITE;
             case SWEEP -> Step.LIST;
         };
         return new Round(next, due);

@@ -2,10 +2,10 @@ package moldau.tables.round;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import moldau.tables.round.TableStop.Cause;
 import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.Snapshot;
-import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.TableMetadata;
 
 /// Finds what keeps a table from going on, before a round reads a record.
@@ -16,13 +16,15 @@ public final class StopRules {
 
     /// All reasons, with those first that `moldau table resume` cannot lift.
     ///
+    /// @param contents is asked only if the table has delete files
     /// @param topic null to look only at the table
-    public static List<TableStop> of(TableMetadata table, TableRecord record, TopicState topic) {
+    public static List<TableStop> of(TableMetadata table, TableRecord record, Supplier<TableContents> contents,
+            TopicState topic) {
         var stops = new ArrayList<TableStop>();
-        if (foreignLayout(table, record.last()) instanceof String what) {
+        if (foreignLayout(table, record.last(), contents) instanceof String what) {
             stops.add(new TableStop(Cause.FOREIGN_LAYOUT, "another program has " + what));
         }
-        if (foreignRows(table, record.last()) instanceof String what) {
+        if (foreignRows(table, record.last(), contents) instanceof String what) {
             stops.add(new TableStop(Cause.FOREIGN_ROWS, "another program has " + what));
         }
         if (topic != null) stops.addAll(ofTopic(record.progress(), topic));
@@ -30,16 +32,16 @@ public final class StopRules {
         return stops;
     }
 
-    private static String foreignLayout(TableMetadata table, LastCommit last) {
+    private static String foreignLayout(TableMetadata table, LastCommit last, Supplier<TableContents> contents) {
         if (table.formatVersion() != FORMAT_VERSION) return "changed the table's format version";
-        if (table.spec().isPartitioned()) return "partitioned the table";
+        if (!TableLayout.isKnown(table)) return "partitioned the table, and not by the day of one column";
         if (!last.hasColumnsOf(table)) return "changed the table's columns";
-        boolean hasDeleteFiles = LastCommit.total(table, SnapshotSummary.TOTAL_DELETE_FILES_PROP) > 0;
-        return hasDeleteFiles ? "added delete files, which its rewrite of the data files has to remove" : null;
+        return TableContents.mayHaveDeletes(table) && contents.get().hasOtherDeletes()
+                ? "added delete files that do not each belong to one data file, which its rewrite has to remove" : null;
     }
 
     /// Others may replace files by files with the same rows, and expire snapshots, ours among them.
-    private static String foreignRows(TableMetadata table, LastCommit last) {
+    private static String foreignRows(TableMetadata table, LastCommit last, Supplier<TableContents> contents) {
         String rolledBack = "rolled the table back before the snapshot " + last.snapshotId();
         Snapshot at = table.currentSnapshot();
         if (at == null && last.sequenceNumber() > 0) return rolledBack;
@@ -50,7 +52,7 @@ public final class StopRules {
             }
             at = at.parentId() == null ? null : table.snapshot(at.parentId());
         }
-        long rows = LastCommit.describing(table).rows();
+        long rows = TableContents.rows(table, contents);
         return rows < 0 || last.rows() < 0 || rows == last.rows() ? null
                 : "changed the number of rows from " + last.rows() + " to " + rows;
     }

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /// @param accepted the signatures of the stops after which a person has resumed the table
 public record TableProgress(String topicId, SortedMap<Integer, Next> offsets, long records, long errors,
         long completeMs, TableStop stop, List<String> accepted) {
+    /// The answer to [TableStop.Cause#OTHER_TOPIC] by which all of the topic's records are new.
+    public static final String FROM_EARLIEST = "earliest";
     private static final String TOPIC_ID = "moldau.topic-id";
     private static final String OFFSETS = "moldau.offsets";
     private static final String RECORDS = "moldau.records";
@@ -30,29 +32,50 @@ public record TableProgress(String topicId, SortedMap<Integer, Next> offsets, lo
     private static final int ACCEPTED_MAX = 100;
 
     /// @param leaderEpoch of the record before it; -1 if unknown
-    public record Next(long offset, int leaderEpoch) {
+    /// @param witness null if no record is known
+    public record Next(long offset, int leaderEpoch, Witness witness) {
         /// Wherever the log begins when it is first read, because retention goes on while a new table catches up.
-        public static final Next EARLIEST = new Next(-1, -1);
+        public static final Next EARLIEST = at(-1);
+
+        static Next at(long offset) {
+            return new Next(offset, -1, null);
+        }
+
+        private static Next parse(String text) {
+            String[] parts = text.split("@");
+            return new Next(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts.length == 2 ? null
+                    : new Witness(Long.parseLong(parts[2]), Long.parseLong(parts[3]), Integer.parseInt(parts[4])));
+        }
+
+        @Override
+        public String toString() {
+            return offset + "@" + leaderEpoch
+                    + (witness == null ? ""
+                    : "@" + witness.offset() + "@" + witness.latestMs() + "@" + witness.checksum());
+        }
     }
 
     public static TableProgress atBeginningOf(TopicState topic) {
         var offsets = new TreeMap<Integer, Next>();
         topic.partitions().forEach((partition, range) ->
-                offsets.put(partition, range.start() < range.end() ? Next.EARLIEST : new Next(range.start(), -1)));
+                offsets.put(partition, range.start() < range.end() ? Next.EARLIEST : Next.at(range.start())));
         return new TableProgress(topic.id(), offsets, 0, 0, topic.seenMs(), null, List.of());
     }
 
     public static TableProgress of(Map<String, String> properties) {
         var offsets = new TreeMap<Integer, Next>();
         for (String each : words(properties.get(OFFSETS))) {
-            String[] parts = each.split("[=@]");
-            offsets.put(Integer.valueOf(parts[0]), new Next(Long.parseLong(parts[1]), Integer.parseInt(parts[2])));
+            String[] parts = each.split("=");
+            offsets.put(Integer.valueOf(parts[0]), Next.parse(parts[1]));
         }
         String[] stop = properties.getOrDefault(STOP, "").split(" ", 2);
+        // In the first format, these two causes stopped a table that can go on now.
+        boolean isStopped = stop.length == 2 && !("1".equals(properties.get(TableRecord.FORMAT))
+                && List.of("SCHEMA", "TRUNCATED_SOURCE").contains(stop[0]));
         return new TableProgress(properties.getOrDefault(TOPIC_ID, ""), offsets,
                 Long.parseLong(properties.get(RECORDS)), Long.parseLong(properties.get(ERRORS)),
                 Long.parseLong(properties.get(COMPLETE_MS)),
-                stop.length < 2 ? null : new TableStop(TableStop.Cause.valueOf(stop[0]), stop[1]),
+                isStopped ? new TableStop(TableStop.Cause.valueOf(stop[0]), stop[1]) : null,
                 words(properties.getOrDefault(ACCEPTED, "")));
     }
 
@@ -61,8 +84,7 @@ public record TableProgress(String topicId, SortedMap<Integer, Next> offsets, lo
     }
 
     public Map<String, String> properties() {
-        String positions = offsets.entrySet().stream()
-                .map(each -> each.getKey() + "=" + each.getValue().offset + "@" + each.getValue().leaderEpoch)
+        String positions = offsets.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue())
                 .collect(Collectors.joining(","));
         return Map.of(TOPIC_ID, topicId, OFFSETS, positions, RECORDS, Long.toString(records),
                 ERRORS, Long.toString(errors), COMPLETE_MS, Long.toString(completeMs),
@@ -72,14 +94,28 @@ public record TableProgress(String topicId, SortedMap<Integer, Next> offsets, lo
 
     /// Where to go on in a partition.
     public Next next(int partition, TopicState topic) {
-        Next stored = offsets.getOrDefault(partition, new Next(0, -1));
-        return stored.equals(Next.EARLIEST) ? new Next(topic.partitions().get(partition).start(), -1) : stored;
+        Next stored = offsets.getOrDefault(partition, Next.at(0));
+        return stored.equals(Next.EARLIEST) ? Next.at(topic.partitions().get(partition).start()) : stored;
     }
 
-    /// The number of offsets that are left up to the topic's ends.
+    /// The number of offsets that the table lacks, also those that an open transaction holds back.
     public long lag(TopicState topic) {
+        return left(topic, TopicState.Range::highWatermark);
+    }
+
+    /// The number of offsets that the table lacks and could read now.
+    public long readable(TopicState topic) {
+        return left(topic, TopicState.Range::end);
+    }
+
+    private long left(TopicState topic, ToLongFunction<TopicState.Range> end) {
         return topic.partitions().entrySet().stream()
-                .mapToLong(each -> Math.max(0, each.getValue().end() - next(each.getKey(), topic).offset)).sum();
+                .mapToLong(each -> Math.max(0, end.applyAsLong(each.getValue()) - next(each.getKey(), topic).offset))
+                .sum();
+    }
+
+    public TableProgress withErrors(long more) {
+        return new TableProgress(topicId, offsets, records, errors + more, completeMs, stop, accepted);
     }
 
     public boolean isOf(TopicState topic) {
@@ -97,7 +133,7 @@ public record TableProgress(String topicId, SortedMap<Integer, Next> offsets, lo
         var all = new TreeMap<>(offsets);
         all.putAll(reached);
         var moved = new TableProgress(topic.id(), all, records + read, errors + misfits, completeMs, met, accepted);
-        return moved.lag(topic) > 0 ? moved
+        return moved.readable(topic) > 0 ? moved
                 : new TableProgress(topic.id(), all, moved.records, moved.errors, topic.seenMs(), met, accepted);
     }
 
@@ -114,31 +150,48 @@ public record TableProgress(String topicId, SortedMap<Integer, Next> offsets, lo
     }
 
     /// Stops the table, and goes back to where each log still has its records. A log that has lost records grows
-    /// again, and may then show no sign of that. Returns null if none has lost any.
+    /// again, and may then show no sign of that.
     public TableProgress rewound(TopicState topic, TableStop why) {
         var all = new TreeMap<>(offsets);
         topic.partitions().forEach((partition, range) -> {
             long offset = next(partition, topic).offset;
             boolean isKnown = range.validEnd() != TopicState.Range.UNKNOWN;
             if (isKnown && offset <= range.validEnd()) return;
-            all.put(partition, new Next(Math.min(offset, isKnown ? range.validEnd() : range.end()), -1));
+            all.put(partition, Next.at(Math.min(offset, isKnown ? range.validEnd() : range.end())));
         });
-        return all.equals(offsets) ? null : new TableProgress(topicId, all, records, errors, completeMs, why, accepted);
+        return new TableProgress(topicId, all, records, errors, completeMs, why, accepted);
     }
 
-    /// Accepts the topic as it is: each offset moves into its log, and the stop no longer counts.
-    public TableProgress resumed(TopicState topic, boolean isFromEarliest) {
-        var all = new TreeMap<>(atBeginningOf(topic).offsets);
-        for (int partition : isFromEarliest ? Set.<Integer>of() : topic.partitions().keySet()) {
-            TopicState.Range range = topic.partitions().get(partition);
-            Next next = next(partition, topic);
-            boolean isKnown = range.validEnd() != TopicState.Range.UNKNOWN;
-            long offset = Math.min(next.offset, isKnown ? range.validEnd() : range.end());
-            if (offset <= range.start()) continue;
-            all.put(partition, offset == next.offset && isKnown && isOf(topic) ? next : new Next(offset, -1));
+    /// Accepts one stop, and nothing else that is wrong with the table.
+    ///
+    /// @param answer to a stop that asks a question, and otherwise null
+    public TableProgress resumed(TopicState topic, TableStop why, String answer) {
+        TableStop other = why == stop ? null : stop;
+        var all = new TreeMap<>(offsets);
+        String id = topicId;
+        long complete = completeMs;
+        List<String> decisions = accepted;
+        switch (why.reason()) {
+            case OTHER_TOPIC -> {
+                if (answer.equals(FROM_EARLIEST)) {
+                    return new TableProgress(topic.id(), atBeginningOf(topic).offsets, records, errors, topic.seenMs(),
+                            null, accepted);
+                }
+                id = topic.id();
+                all.replaceAll((_, next) -> new Next(next.offset, -1, next.witness));
+            }
+            case GAP -> topic.partitions().forEach((partition, range) -> {
+                if (next(partition, topic).offset < range.start()) all.put(partition, Next.at(range.start()));
+            });
+            case TRUNCATED_LOG -> all.putAll(why == stop ? offsets : rewound(topic, why).offsets);
+            case MISSED_TOMBSTONES -> complete = topic.seenMs();
+            case SOURCE_COLUMN, SOURCE_KEY, TRUNCATED_SOURCE, NOTHING_FITS -> decisions = Stream
+                    .concat(Stream.of(answer == null ? why.signature() : why.signature(answer)), accepted.stream())
+                    .distinct().limit(ACCEPTED_MAX).toList();
+            // Any commit takes the rows as they are.
+            case FOREIGN_ROWS -> { }
+            case AMBIGUOUS_KEYS, NO_DAYS, FOREIGN_LAYOUT, OTHER_TABLE -> throw new AssertionError(why.reason());
         }
-        List<String> signatures = Stream.concat(Stream.ofNullable(signature()), accepted.stream())
-                .distinct().limit(ACCEPTED_MAX).toList();
-        return new TableProgress(topic.id(), all, records, errors, topic.seenMs(), null, signatures);
+        return new TableProgress(id, all, records, errors, complete, other, decisions);
     }
 }

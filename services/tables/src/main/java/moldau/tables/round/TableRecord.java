@@ -3,6 +3,7 @@ package moldau.tables.round;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /// All that a table's properties say about it. The table is its writers' only state.
 ///
@@ -12,17 +13,20 @@ public record TableRecord(String topic, TableMode mode, TableProgress progress, 
         long sweptMs) {
     public static final String CHANGED_MS = "moldau.changed-ms";
     public static final String SWEPT_MS = "moldau.swept-ms";
-    private static final String FORMAT = "moldau.format";
+    public static final String FORMAT = "moldau.format";
+    /// A writer of the first format knows neither delete files nor renamed columns.
+    public static final String OWN_FORMAT = "2";
     private static final String TOPIC = "moldau.topic";
+    private static final String REPAIRED = "moldau.repaired";
     private static final String MODE = "moldau.mode";
-    private static final String OWN_FORMAT = "1";
+    private static final Set<String> KNOWN_FORMATS = Set.of("1", OWN_FORMAT);
 
     /// @throws TableStop if the table is not one that this release can keep
     public static TableRecord of(Map<String, String> properties) {
         if (!properties.containsKey(FORMAT)) {
             throw new TableStop(TableStop.Cause.OTHER_TABLE, "another program has created this table");
         }
-        if (!properties.get(FORMAT).equals(OWN_FORMAT)) {
+        if (!KNOWN_FORMATS.contains(properties.get(FORMAT))) {
             throw new TableStop(TableStop.Cause.OTHER_TABLE, "a later release of Moldau has written this table");
         }
         try {
@@ -42,6 +46,15 @@ public record TableRecord(String topic, TableMode mode, TableProgress progress, 
         all.putAll(progress.properties());
         all.putAll(last.properties());
         return all;
+    }
+
+    /// How many of the errors that a table has counted were repaired.
+    public static long repaired(Map<String, String> properties) {
+        return Long.parseLong(properties.getOrDefault(REPAIRED, "0"));
+    }
+
+    public static Map<String, String> repairedMore(Map<String, String> properties, long count) {
+        return Map.of(REPAIRED, Long.toString(repaired(properties) + count));
     }
 
     /// @param wanted null for any

@@ -3,7 +3,7 @@ package moldau.tables.rows;
 import moldau.base.Printable;
 import moldau.records.json.PlainJson;
 
-/// A record does not fit its columns. It becomes a row with its bytes and this message.
+/// A value does not fit its column, or a record none of them. Its row gets the record's bytes and this message.
 final class Misfit extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -5,11 +5,13 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 
-/// The local file of a round's rows, with one line of JSON for each. Its fields are named by the ids of the columns.
+/// The local files of a round's rows, with one line of JSON for each. Its fields are named by the ids of the columns.
 ///
 /// DuckDB would convert what does not fit without a word, so each cell is checked before it gets here, and has a form
 /// that needs no guess: bytes are Base64, decimals are digits in quotes, dates are days, timestamps are microseconds,
@@ -24,6 +26,12 @@ public final class RowFile implements AutoCloseable {
     public static final String DELETES = "#d";
     public static final String UNCHANGED = "#u";
 
+    public static final String NULL = "null";
+
+    /// DuckDB holds this many rows of a file at once, with room for each cell inside their lists and structs, also for
+    /// those that are null and take no bytes here. So rows with more of these cells than the maximum begin a new file.
+    private static final int CHUNK_ROWS = 2_048;
+    private static final int CHUNK_CELLS_MAX = 500_000;
     private static final int FLUSH_BYTES = 128 << 10;
     /// The bytes that JSON escapes, and the question mark, by which Java's encoder replaces half of a surrogate pair.
     private static final boolean[] SPECIAL = new boolean[256];
@@ -33,23 +41,31 @@ public final class RowFile implements AutoCloseable {
         "\"\\?".chars().forEach(each -> SPECIAL[each] = true);
     }
 
-    private final Path path;
-    private final OutputStream file;
+    private final List<Path> paths = new ArrayList<>();
     private final byte[] digits = new byte[Long.toString(Long.MAX_VALUE).length()];
+    private OutputStream file;
     private byte[] buffer = new byte[2 * FLUSH_BYTES];
     private int size;
     private int rowStart;
     private long flushedBytes;
     private long rows;
     private int longestRow;
+    private int chunkRows;
+    private long chunkCells;
+    /// The first of the current row; null if it has none.
+    private String error;
 
     public RowFile(Path path) throws IOException {
-        this.path = path;
-        this.file = Files.newOutputStream(path);
+        open(path);
     }
 
-    public Path path() {
-        return path;
+    private void open(Path path) throws IOException {
+        file = Files.newOutputStream(path);
+        paths.add(path);
+    }
+
+    public List<Path> paths() {
+        return paths;
     }
 
     public long rows() {
@@ -85,13 +101,59 @@ public final class RowFile implements AutoCloseable {
         put('\n');
         rows++;
         longestRow = Math.max(longestRow, size - rowStart);
-        if (size >= FLUSH_BYTES) flush();
+        error = null;
+        boolean isCrowded = chunkCells >= CHUNK_CELLS_MAX;
+        if (size >= FLUSH_BYTES || isCrowded) flush();
         rowStart = size;
+        if (isCrowded) {
+            file.close();
+            open(Path.of(paths.getFirst() + "-" + paths.size()));
+        }
+        if (isCrowded || ++chunkRows == CHUNK_ROWS) {
+            chunkRows = 0;
+            chunkCells = 0;
+        }
+    }
+
+    void countCells(int inner) {
+        chunkCells += inner;
+    }
+
+    void noteError(String message) {
+        if (error == null) error = message;
+    }
+
+    /// Returns null if the current row has no error.
+    String error() {
+        return error;
+    }
+
+    /// Forgets what was written since [#begin].
+    void backTo(int begun) {
+        size = begun;
+    }
+
+    /// Returns what a cell would write for a value, or null if the value does not fit it.
+    String spelled(Cell cell, Object value) {
+        int begun = size;
+        String earlier = error;
+        error = null;
+        cell.writeAny(value, this);
+        String text = error == null ? new String(buffer, begun, size - begun, StandardCharsets.UTF_8) : null;
+        error = earlier;
+        size = begun;
+        return text;
+    }
+
+    /// Replaces halves of surrogate pairs.
+    static String wellFormed(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     /// Forgets what was written of the current row.
     void dropRow() {
         size = rowStart;
+        error = null;
     }
 
     void put(char ascii) {
@@ -171,7 +233,7 @@ public final class RowFile implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (file) {
+        try (OutputStream _ = file) {
             dropRow();
             flush();
         }

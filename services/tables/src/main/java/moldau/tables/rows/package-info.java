@@ -1,2 +1,2 @@
-/// Turns schemas into columns, and records into rows whose cells are checked.
+/// Turns records into rows whose cells are checked. Read `RecordRows` first.
 package moldau.tables.rows;

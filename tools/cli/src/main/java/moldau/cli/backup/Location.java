@@ -95,7 +95,7 @@ public final class Location {
         }).start();
     }
 
-    static Pattern pattern(Arguments given, String option) {
+    public static Pattern pattern(Arguments given, String option) {
         try {
             return Pattern.compile(given.get(option, ".*"));
         } catch (PatternSyntaxException e) {

@@ -27,9 +27,19 @@ public final class TableCommand {
             case "run" -> runOptions();
             case "status" -> options("moldau table status [TOPIC...] --to PLACE")
                     .choice("-o,--output", "json", "print one line of JSON for each table");
-            case "resume" -> options("moldau table resume TOPIC --to PLACE [--offsets same|earliest]")
-                    .choice("--offsets", "same|earliest",
-                            "where to go on in a topic that was created again, or is another cluster's");
+            case "resume" -> options("moldau table resume TOPIC --to PLACE [--offsets same|earliest]"
+                    + " [--column renamed|replaced]")
+                    .choice(TableResume.OFFSETS, "same|earliest",
+                            "where to go on in a topic that was created again, or is another cluster's")
+                    .choice(TableResume.COLUMN, "renamed|replaced",
+                            "what has happened to a database's column in whose place another has come");
+            case "repair" -> withResources(withFormats(options("moldau table repair TOPIC --to PLACE")));
+            case "erase" -> withResources(options("moldau table erase TOPIC --key KEY --to PLACE")
+                    .value("--key", "text", "the key, as the column _key has it")
+                    .flag("-y,--yes", "do not ask for confirmation"));
+            case "expire" -> options("moldau table expire TOPIC --after DURATION|never --to PLACE")
+                    .value("--after", "duration", "the age at which rows are removed, by their records' timestamps")
+                    .flag("-y,--yes", "do not ask for confirmation");
             default -> throw CommandNames.unknownVerb("table", verb);
         };
         Arguments given = Session.read(terminal, grammar, words.subList(1, words.size()));
@@ -39,7 +49,10 @@ public final class TableCommand {
         return switch (verb) {
             case "run" -> TableRun.run(terminal, given);
             case "status" -> TableStatus.run(terminal, given);
-            default -> TableResume.run(terminal, given);
+            case "resume" -> TableResume.run(terminal, given);
+            case "repair" -> TableRepair.run(terminal, given);
+            case "erase" -> TableErase.run(terminal, given);
+            default -> TableExpire.run(terminal, given);
         };
     }
 
@@ -51,20 +64,31 @@ public final class TableCommand {
     }
 
     private static Grammar runOptions() {
-        return RegistryOption.addTo(ReadAsOptions.addTo(
-                options("moldau table run TOPIC... --to PLACE [--mode append|latest] [--until-caught-up]")
+        return withResources(withFormats(
+                options("moldau table run [TOPIC...] --to PLACE [--mode append|latest] [--until-caught-up]")
+                        .value("--topics", "regex", "also keep the topics whose whole names match, now or later")
                         .choice("--mode", "append|latest",
                                 "a row for every record, or for the last of each key (default for a new table: append)")
                         .flag("--until-caught-up", "end when the tables have what the topics had at the start")
-                        .value("--schema", "[topic=]file", "a JSON Schema or an Avro schema for plain JSON values")
-                        .value("--interval", "duration", "the time between commits (default: 1m, or 5m for latest)")
-                        .value("--keep-snapshots", "duration", "how long replaced snapshots stay (default: 1h)")
+                        .value("--partition-by", "day|day(column)",
+                                "partition by the day of the records' timestamps, or of a column")
+                        .value("--interval", "duration", "the time between commits (default: 1m, or 30s for latest)")
+                        .value("--keep-snapshots", "duration",
+                                "how long replaced snapshots stay (default: the table's own time, or 1h)")
                         .value("--group", "name", "the consumer group that shows the lag (default: moldau-tables)")
                         .value("--metrics", "[host:]port", "serve /metrics for Prometheus (default host: 127.0.0.1)")
                         .value(WriterMetrics.TOKEN_FILE, "file", "the bearer token that /metrics asks for (default with"
-                                + " a login to the cluster: ./" + WriterMetrics.DEFAULT_FILE + ")")
-                        .value("--memory", "MB", "what the whole process may use (default: 1024)")
-                        .value("--work-dir", "directory", "for temporary files (default: the system's)")));
+                                + " a login to the cluster: ./" + WriterMetrics.DEFAULT_FILE + ")")));
+    }
+
+    private static Grammar withFormats(Grammar grammar) {
+        return RegistryOption.addTo(ReadAsOptions.addTo(
+                grammar.value("--schema", "[topic=]file", "a JSON Schema or an Avro schema for plain JSON values")));
+    }
+
+    private static Grammar withResources(Grammar grammar) {
+        return grammar.value("--memory", "MB", "what the whole process may use (default: 1024)")
+                .value("--work-dir", "directory", "for temporary files (default: the system's)");
     }
 
     private static void requireLibraries() {

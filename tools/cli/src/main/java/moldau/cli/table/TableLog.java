@@ -38,7 +38,10 @@ final class TableLog implements TableWriter.Listener {
             boolean hasRead = round.task() == Round.Task.READ && round.step() == Round.Step.LANDED;
             if (hasRead || before.report() == null) print(topic + ": " + summary(report));
             if (round.task() == Round.Task.MERGE && round.step() == Round.Step.LANDED) {
-                print(topic + ": merged small files, and has " + manyOrUnknown(report.files(), "file") + " now");
+                print(topic + ": merged files, and has " + manyOrUnknown(report.files(), "file") + " now");
+            }
+            if (round.task() == Round.Task.EXPIRE && round.step() == Round.Step.LANDED) {
+                print(topic + ": removed old rows, and has " + manyOrUnknown(report.rows(), "row") + " now");
             }
         }
         if (now.stop() != null && (before.stop() == null || before.stop().reason() != now.stop().reason())) {
@@ -51,8 +54,9 @@ final class TableLog implements TableWriter.Listener {
     private static String summary(TableReport report) {
         TableProgress progress = report.record().progress();
         return manyOrUnknown(report.rows(), "row") + " from " + Amounts.many(progress.records(), "record") + ", "
-                + Amounts.many(progress.errors(), "error") + "; " + (report.lag() == null ? "the lag is unknown"
-                : report.lag() == 0 ? "caught up" : manyOrUnknown(report.lag(), "offset") + " to go");
+                + Amounts.many(report.errors(), "error") + "; " + (report.lag() == null ? "the lag is unknown"
+                : report.lag() == 0 ? "caught up" : manyOrUnknown(report.lag(), "offset")
+                        + (report.lag() == report.heldBack() ? " behind an open transaction" : " to go"));
     }
 
     private static String manyOrUnknown(long count, String noun) {
@@ -62,14 +66,19 @@ final class TableLog implements TableWriter.Listener {
     @Override
     public void warn(TableTarget target, String what, Throwable why) {
         long nowMs = System.currentTimeMillis();
-        List<String> kind = List.of(target.topic(), what);
+        List<String> kind = List.of(target == null ? "" : target.topic(), what);
         if (nowMs - warnedMs.getOrDefault(kind, 0L) < REMINDER_MS) return;
         warnedMs.put(kind, nowMs);
-        terminal.err().println("warning: " + target.topic() + ": " + what + ": " + reason(why));
+        terminal.err().println("warning: " + (target == null ? "" : target.topic() + ": ") + what + ": " + reason(why));
         // These are bugs, whose report needs the place.
         if (why instanceof NullPointerException || why instanceof ClassCastException) {
             why.printStackTrace(terminal.err());
         }
+    }
+
+    @Override
+    public void note(TableTarget target, String what) {
+        print(target.topic() + ": " + what);
     }
 
     private static String reason(Throwable why) {

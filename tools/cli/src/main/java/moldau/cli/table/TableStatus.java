@@ -77,6 +77,11 @@ final class TableStatus {
         return table;
     }
 
+    static Failure changedMeanwhile() {
+        return Failure.of(Exit.FAILED, "M-2271 TABLE_FAILED", "the table has changed meanwhile")
+                .hint("look at it again", "moldau table status");
+    }
+
     private List<Line> all(TablePlace place) {
         var lines = new ArrayList<Line>();
         for (String name : place.names()) {
@@ -108,7 +113,7 @@ final class TableStatus {
             TableReport each = line.report;
             TableRecord record = each.record();
             table.row(record.topic(), each.table(), record.mode(), each.rows() < 0 ? "?" : each.rows(),
-                    record.progress().errors(), each.lag() == null ? "?" : each.lag(),
+                    each.errors(), each.lag() == null ? "?" : each.lag(),
                     each.files() < 0 ? "?" : each.files(), each.bytes() < 0 ? "?" : ProgressLine.size(each.bytes()),
                     Amounts.span(Math.max(0, System.currentTimeMillis() - record.changedMs())) + " ago",
                     line.state());
@@ -122,7 +127,7 @@ final class TableStatus {
         JsonObject line = new JsonObject().with("topic", record.topic()).with("table", report.table())
                 .with("location", report.location()).with("mode", record.mode().toString()).with("state", table.state())
                 .with("rows", known(report.rows())).with("records", record.progress().records())
-                .with("errors", record.progress().errors()).with("lag", known(report.lag()))
+                .with("errors", report.errors()).with("lag", known(report.lag()))
                 .with("files", known(report.files())).with("bytes", known(report.bytes()))
                 .with("lastCommitMs", record.changedMs());
         if (table.stop != null) line.with("cause", table.stop.reason().name()).with("message", table.stop.getMessage());

@@ -1,17 +1,20 @@
-package moldau.tables.rows;
+package moldau.tables.columns;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import moldau.records.format.NamedRecord;
 import moldau.tables.round.TableMode;
 import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
-/// The columns that every table has beside those of the values' schemas.
+/// The columns that a table has beside those of the values' schemas.
 public final class RecordColumns {
     /// Iceberg reserves the name `_partition`, and Spark refuses to read a column that has it.
     public static final String PARTITION = "_topic_partition";
@@ -22,13 +25,22 @@ public final class RecordColumns {
     public static final String TOMBSTONE = "_tombstone";
     public static final String RAW = "_raw";
     public static final String ERROR = "_error";
+    /// Holds the parts of a value that no column has exactly, as JSON.
+    public static final String REST = "_rest";
+    public static final String TYPE = NamedRecord.TYPE_FIELD;
+    /// The position of a change in PostgreSQL's log.
+    public static final String LSN = "_lsn";
     /// Holds a value that has no fields. It is added when a record needs it.
     public static final String VALUE = "_value";
 
-    static final String HEADER_KEY = HEADERS + ".element.key";
-    static final String HEADER_VALUE = HEADERS + ".element.value";
+    public static final String HEADER_KEY = HEADERS + ".element.key";
+    public static final String HEADER_VALUE = HEADERS + ".element.value";
 
-    private static final Set<String> NAMES = Set.of(PARTITION, OFFSET, TIMESTAMP, KEY, HEADERS, TOMBSTONE, RAW, ERROR);
+    /// The columns that a table gets after its creation.
+    static final Map<String, Type> LATER =
+            Map.of(REST, Types.StringType.get(), TYPE, Types.StringType.get(), LSN, Types.LongType.get());
+
+    private static final Set<String> FIRST = Set.of(PARTITION, OFFSET, TIMESTAMP, KEY, HEADERS, TOMBSTONE, RAW, ERROR);
 
     private RecordColumns() {}
 
@@ -48,13 +60,13 @@ public final class RecordColumns {
         return TypeUtil.assignIncreasingFreshIds(new Schema(columns));
     }
 
-    static boolean has(String name) {
-        return NAMES.contains(name);
+    public static boolean has(String name) {
+        return FIRST.contains(name) || LATER.containsKey(name);
     }
 
     /// The name of a field's column. Catalogs lowercase names, and engines spell other characters in their own ways
     /// when they rewrite a file. A name that is taken at the top of a row gets an underscore.
-    static String nameOf(String field, boolean isTop) {
+    public static String nameOf(String field, boolean isTop) {
         var name = new StringBuilder(field.isEmpty() || Character.isDigit(field.charAt(0)) ? "_" : "");
         for (char each : field.toLowerCase(Locale.ROOT).toCharArray()) {
             name.append(Character.isLetterOrDigit(each) ? each : '_');

@@ -1,0 +1,65 @@
+package moldau.tables.parquet;
+
+import static moldau.tables.parquet.RoundDatabase.name;
+import static moldau.tables.parquet.RoundDatabase.rowsOf;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import moldau.tables.columns.RecordColumns;
+import org.apache.iceberg.Metrics;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Conversions;
+import org.apache.iceberg.types.Types;
+import org.apache.iceberg.types.Types.NestedField;
+import org.apache.iceberg.util.UnicodeUtil;
+
+/// Finds what a manifest says about a new data file. Readers skip files by the bounds of their times, integers and
+/// sorted keys. With the count of `_error`, they find the rows with errors as quickly.
+final class FileMetrics {
+    private static final int BOUNDED_COLUMNS_MAX = 100;
+    private static final int KEY_CHARS_MAX = 64;
+
+    private FileMetrics() {}
+
+    static Metrics of(RoundDatabase database, Path file, Schema schema, boolean isSorted) throws SQLException {
+        List<NestedField> columns = schema.columns().reversed().stream()
+                .filter(each -> bounded(each, isSorted) != null || each.name().equals(RecordColumns.ERROR))
+                .limit(BOUNDED_COLUMNS_MAX).toList();
+        String figures = ColumnSql.joined(Types.StructType.of(columns),
+                each -> "count(%s), min(%s), max(%2$s)".formatted(name(each.name()), bounded(each, isSorted)));
+        String[] found = database.query("select count(*), " + figures + " from " + rowsOf(List.of(file))).getFirst();
+        long rows = Long.parseLong(found[0]);
+        var values = new HashMap<Integer, Long>();
+        var nulls = new HashMap<Integer, Long>();
+        var lower = new HashMap<Integer, ByteBuffer>();
+        var upper = new HashMap<Integer, ByteBuffer>();
+        int at = 1;
+        for (NestedField each : columns) {
+            values.put(each.fieldId(), rows);
+            nulls.put(each.fieldId(), rows - Long.parseLong(found[at]));
+            if (bound(each, found[at + 1], false) instanceof ByteBuffer it) lower.put(each.fieldId(), it);
+            if (bound(each, found[at + 2], true) instanceof ByteBuffer it) upper.put(each.fieldId(), it);
+            at += 3;
+        }
+        return new Metrics(rows, null, values, nulls, null, lower, upper);
+    }
+
+    /// What the bounds are taken of; null if the column gets none.
+    private static String bounded(NestedField column, boolean isSorted) {
+        return isSorted && column.name().equals(RecordColumns.KEY) ? name(column.name()) : ColumnSql.count(column);
+    }
+
+    /// Returns null if there is none.
+    private static ByteBuffer bound(NestedField column, String found, boolean isUpper) {
+        if (found == null) return null;
+        return Conversions.toByteBuffer(column.type(), switch (column.type().typeId()) {
+            case STRING -> isUpper ? UnicodeUtil.truncateStringMax(found, KEY_CHARS_MAX)
+                    : UnicodeUtil.truncateStringMin(found, KEY_CHARS_MAX);
+            case INTEGER, DATE -> Integer.valueOf(found);
+            default -> Long.valueOf(found);
+        });
+    }
+}

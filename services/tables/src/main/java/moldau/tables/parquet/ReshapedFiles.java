@@ -1,0 +1,109 @@
+package moldau.tables.parquet;
+
+import static moldau.tables.parquet.RoundDatabase.literal;
+import static moldau.tables.parquet.RoundDatabase.name;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.BooleanSupplier;
+import moldau.tables.columns.RecordColumns;
+import moldau.tables.columns.TableColumns;
+import moldau.tables.round.FileChange;
+import moldau.tables.round.StoredFile;
+import moldau.tables.rows.TableChange.Reshaping;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.types.Types.NestedField;
+
+/// Writes all rows of a table again, with converted cells and with the values of new columns. A cell that cannot be
+/// converted goes into the row's rest, and gives the row an error.
+public final class ReshapedFiles {
+    private final Reshaping reshaping;
+    private final Schema before;
+    private final CellConversion conversion;
+    private long errors;
+
+    public ReshapedFiles(TableColumns before, Reshaping reshaping) {
+        this.reshaping = reshaping;
+        this.before = before.schema();
+        this.conversion = new CellConversion(id -> reshaping.columns().isJson(id) && !before.isJson(id));
+    }
+
+    /// How many more rows have an error now.
+    public long errors() {
+        return errors;
+    }
+
+    /// @param table with the new columns
+    /// @param isStopping tells that the process is to end. The result is null then.
+    public FileChange rewrite(RoundFiles round, List<StoredFile> files, TableMetadata table, BooleanSupplier isStopping)
+            throws SQLException, IOException {
+        var change = new FileChange();
+        var writer = new DataFileWriter(round, table);
+        String cells = ColumnSql.joined(reshaping.columns().schema().asStruct(),
+                each -> cell(each) + " as " + name(each.name()));
+        for (StoredFile each : files) {
+            if (isStopping.getAsBoolean()) return null;
+            try (var reader = new DataFileReader(round)) {
+                String rows = reader.live(each, before);
+                errors += round.database().number("select count(" + error() + ") - count(" + RecordColumns.ERROR
+                        + ") from " + rows);
+                change.remove(each);
+                change.addAll(writer.write("select " + cells + " from " + rows),
+                        each.data().recordCount() - round.deleted(each).getCardinality());
+            }
+        }
+        return change;
+    }
+
+    private String cell(NestedField column) {
+        if (column.name().equals(RecordColumns.ERROR)) return error();
+        if (column.name().equals(RecordColumns.REST)) return rest();
+        String fill = reshaping.added().get(column.fieldId());
+        return fill != null ? ColumnSql.constant(fill, column.type()) : converted(column);
+    }
+
+    private String converted(NestedField column) {
+        return conversion.column(before.asStruct(), column, "try_cast");
+    }
+
+    private String error() {
+        var errors = new StringJoiner(", ", "coalesce(", ")").add(RecordColumns.ERROR);
+        for (NestedField each : retyped()) {
+            errors.add("if(%s, %s, null)".formatted(fails(each),
+                    literal("the earlier value of " + each.name() + " is no " + each.type())));
+        }
+        reshaping.added().forEach((id, fill) -> {
+            if (fill == null) {
+                errors.add(literal(Reshaping.unknownValue(reshaping.columns().schema().findColumnName(id))));
+            }
+        });
+        return errors.toString();
+    }
+
+    private String rest() {
+        var patches = new ArrayList<String>();
+        var failures = new ArrayList<String>();
+        for (NestedField each : retyped()) {
+            NestedField origin = before.findField(each.fieldId());
+            failures.add(fails(each));
+            patches.add("if(%s, json_object(%s, %s), '{}')".formatted(fails(each), literal(each.name()),
+                    CellConversion.json(name(origin.name()), origin.type(), 0)));
+        }
+        String rest = RecordColumns.REST;
+        return patches.isEmpty() ? rest : "if(%s, cast(json_merge_patch(coalesce(%s, '{}'), %s) as varchar), %2$s)"
+                .formatted(String.join(" or ", failures), rest, String.join(", ", patches));
+    }
+
+    private List<NestedField> retyped() {
+        return reshaping.retyped().stream().map(reshaping.columns().schema()::findField).toList();
+    }
+
+    private String fails(NestedField column) {
+        return "(" + name(before.findColumnName(column.fieldId())) + " is not null and " + converted(column)
+                + " is null)";
+    }
+}
