@@ -117,6 +117,10 @@ class Place:
         if self.as_users_do(name).metadata_location != table.metadata_location:
             return "the hint is not the newest version"
         files = self.files(table.location())
+        deleted_keys = {os.path.basename(each) for each in table.properties.get("moldau.deleted-keys", "").splitlines()}
+        if deleted_keys - files:
+            return f"these files of deleted keys are missing: {deleted_keys - files}"
+        files -= deleted_keys
         current = named_files(table, [table.current_snapshot()])
         old_rows = {each for each in files if each.endswith(".parquet")} - current
         if old_rows:

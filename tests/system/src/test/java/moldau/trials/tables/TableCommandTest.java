@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import moldau.base.failure.Exit;
 import moldau.trials.kit.TestNode;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +77,36 @@ class TableCommandTest {
             producer.send(record("tea")).get();
 
             writer.prints("1 row from 2 records");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("services")
+    void rowsAreRepairedErasedAndExpiredBesideAWriterThatFollowsAPattern(@TempDir Path home) throws Exception {
+        Files.writeString(home.resolve("old.json"), "{\"properties\": {\"n\": {\"type\": \"integer\"}}}");
+        Files.writeString(home.resolve("new.json"), "{\"properties\": {\"n\": {\"type\": \"number\"}}}");
+        try (TestNode node = TestNode.alone(home, Map.of("auto.create.topics.enable", "true"));
+                Place place = Place.directory(home);
+                Producer<byte[], byte[]> producer = Traffic.producer(node.bootstrap(), Map.of())) {
+            Function<String, Program> table = words -> place.table(node.bootstrap(), words);
+            Program writer = table.apply("run --topics Shop[.].* --schema old.json --partition-by day --interval 200ms")
+                    .prints("no topic matches");
+            producer.send(new ProducerRecord<>("Other", new byte[0]));
+            producer.send(new ProducerRecord<>("Shop.stock", 0, 0L, null, "{}".getBytes(StandardCharsets.UTF_8)));
+            producer.send(record("tea", "{\"n\": 1}"));
+            producer.send(record("pot", "{\"n\": 0.5}")).get();
+            writer.prints("3 rows from 3 records, 1 error");
+
+            table.apply("repair Shop.stock --schema new.json").endsWith(0).prints("repaired 1 row; 0 rows with errors");
+            table.apply("erase Shop.stock --key tea").endsWith(Exit.USAGE).prints("--yes");
+            table.apply("erase Shop.stock --key tea --yes").endsWith(0).prints("erased 1 row");
+            table.apply("erase Shop.stock --key tea --yes").endsWith(Exit.NOT_FOUND).prints("M-2273");
+            table.apply("expire Shop.stock --after 1d --yes").endsWith(0);
+
+            writer.prints("removed old rows, and has 1 row now");
+            assertLinesMatch(List.of("TOPIC.*", "Shop.stock +shop_stock +append +1 +0 +0 +1 .* caught-up"),
+                    table.apply("status").endsWith(0).out().lines().toList());
         }
     }
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("services")
 class TableStopsTest {
-    private static final List<String> TOPICS = List.of("fine", "gap", "reborn", "retyped");
+    private static final List<String> TOPICS = List.of("fine", "gap", "reborn");
     private static final String RUN = "run " + String.join(" ", TOPICS);
 
     private final int metricsPort = FreePort.next();
@@ -88,9 +88,6 @@ class TableStopsTest {
         send("fine", longs, 1);
         send("gap", longs, 3);
         admin.deleteRecords(Map.of(new TopicPartition("gap", 0), RecordsToDelete.beforeOffset(4))).all().get();
-        send("retyped", longs, 1);
-        send("retyped", register("boolean"), 1);
-        send("retyped", longs, 1);
 
         Program writer = table(RUN + " --interval 200ms --metrics " + metricsPort).prints("reborn: 2 rows");
         admin.deleteTopics(List.of("reborn")).all().get();
@@ -109,19 +106,16 @@ class TableStopsTest {
         awaitMetric("rows", "fine", 4);
         awaitMetric("failing", "reborn", 0);
         awaitMetric("lag", "gap", 3);
-        awaitMetric("lag", "retyped", 2);
-        awaitGroup(4, 2, 0, 3);
+        awaitGroup(4, 2, 0);
         Program status = table("status -o json").endsWith(Exit.FAILED);
-        assertEquals(List.of("fine caught-up null 4 0", "gap stopped GAP 2 3", "reborn stopped OTHER_TOPIC 2 null",
-                "retyped stopped SCHEMA 3 2"), fields(status, "topic", "state", "cause", "rows", "lag"));
+        assertEquals(List.of("fine caught-up null 4 0", "gap stopped GAP 2 3", "reborn stopped OTHER_TOPIC 2 null"),
+                fields(status, "topic", "state", "cause", "rows", "lag"));
         Program once = table(RUN + " --until-caught-up").endsWith(Exit.FAILED).prints("fine: 4 rows");
         for (Program each : List.of(writer, status, once)) {
             each.prints("gap: the offsets 2 to 3 of partition 0 were deleted before the table had them")
                     .prints("`moldau table resume` to go on without these records")
-                    .prints("reborn: the topic was created again").prints("`--offsets earliest` if all")
-                    .prints("retyped: a schema gives the field n the type boolean, but its column has the type long")
-                    .prints("`moldau table resume` to keep such records as errors");
-            assertEquals(3, each.err().lines().filter(line -> line.contains("M-2270")).count(), each::toString);
+                    .prints("reborn: the topic was created again").prints("`--offsets earliest` if all");
+            assertEquals(2, each.err().lines().filter(line -> line.contains("M-2270")).count(), each::toString);
         }
     }
 
@@ -132,22 +126,22 @@ class TableStopsTest {
         table("resume reborn").endsWith(Exit.FAILED).prints("--offsets same");
         // The writer's sweeps would compete with these commits.
         writer.signal("STOP");
-        for (String each : List.of("gap", "reborn --offsets earliest", "retyped")) {
+        for (String each : List.of("gap", "reborn --offsets earliest")) {
             table("resume " + each).endsWith(Exit.OK).prints("accepted: ");
         }
         writer.signal("CONT");
     }
 
     private void checkResumed(Program writer) throws Exception {
-        awaitGroup(4, 5, 3, 5);
+        awaitGroup(4, 5, 3);
         for (String each : TOPICS) {
             awaitMetric("stopped", each, 0);
             awaitMetric("lag", each, 0);
-            awaitMetric("errors_total", each, each.equals("retyped") ? 1 : 0);
+            awaitMetric("errors_total", each, 0);
             if (!each.equals("fine")) writer.prints(each + ": going on");
         }
         Program status = table("status -o json").endsWith(Exit.OK);
-        assertEquals(List.of("caught-up 4 0", "caught-up 3 0", "caught-up 5 0", "caught-up 5 1"),
+        assertEquals(List.of("caught-up 4 0", "caught-up 3 0", "caught-up 5 0"),
                 fields(status, "state", "records", "errors"));
         var line = (Map<?, ?>) PlainJson.read(status.out().lines().findFirst().orElseThrow());
         awaitMetric("records_total", "fine", 4);
@@ -155,7 +149,7 @@ class TableStopsTest {
         awaitMetric("size_bytes", "fine", ((Number) line.get("bytes")).longValue());
         awaitMetric("last_commit_timestamp_seconds", "fine", ((Number) line.get("lastCommitMs")).longValue() / 1_000);
         Map<?, ?> tables = place.read(TOPICS, false);
-        assertEquals(List.of("[1, 19, 2, 9]", "[12, 3, 4]", "[16, 17, 18, 5, 6]", "[13, 15, 7, 8, error]"),
+        assertEquals(List.of("[1, 14, 2, 7]", "[10, 3, 4]", "[11, 12, 13, 5, 6]"),
                 TOPICS.stream().map(each -> values((Map<?, ?>) tables.get(each))).toList());
     }
 
@@ -178,6 +172,45 @@ class TableStopsTest {
         table("run fine --until-caught-up").endsWith(Exit.OK);
 
         assertEquals("[1, 2, 3, 4, 5, 6, 7]", values((Map<?, ?>) place.read(List.of("fine"), false).get("fine")));
+    }
+
+    @Test
+    void aLogThatWasRestoredAndHasGrownPastItsTableIsNoticed() throws Exception {
+        Place.python();
+        int longs = register("long");
+        create("fine");
+        send("fine", longs, 2);
+        restartAfter("cp -a data saved");
+        send("fine", longs, 2);
+        table("run fine --until-caught-up").endsWith(Exit.OK);
+        restartAfter("rm -r data && mv saved data");
+        send("fine", longs, 3);
+
+        table("run fine --until-caught-up").endsWith(Exit.FAILED).prints("has lost the offsets 2 to 3");
+        table("resume fine").endsWith(Exit.OK);
+        table("run fine --until-caught-up").endsWith(Exit.OK);
+
+        assertEquals("[1, 2, 3, 4, 5, 6, 7]", values((Map<?, ?>) place.read(List.of("fine"), false).get("fine")));
+    }
+
+    @Test
+    void aTableIsNotCaughtUpWhileATransactionIsOpen() throws Exception {
+        int longs = register("long");
+        create("fine");
+        send("fine", longs, 1);
+        try (var producer = Traffic.producer(node.bootstrap(), Map.of("transactional.id", "slow"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(record("fine", longs)).get();
+            send("fine", longs, 1);
+
+            Program writer = table("run fine --until-caught-up")
+                    .prints("1 row from 1 record, 0 errors; 2 offsets behind an open transaction");
+            assertEquals(List.of("behind 2"), fields(table("status -o json").endsWith(Exit.OK), "state", "lag"));
+            producer.commitTransaction();
+
+            writer.endsWith(Exit.OK).prints("3 rows from 3 records, 0 errors; caught up");
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import moldau.records.json.PlainJson;
 import moldau.records.subject.SchemaDefinition;
+import moldau.records.subject.SubjectNames;
 import moldau.registry.rest.RegistryClient;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -37,7 +38,7 @@ final class TopicHistory {
     private final List<Version> versions = new ArrayList<>();
     private final List<Row> committed = new ArrayList<>();
 
-    private record Version(int id, Shape.Struct shape) {}
+    private record Version(int id, String type, Shape.Struct shape) {}
 
     /// @param cells without the partition and the offset
     private record Row(int partition, long offset, Map<Object, Object> cells, boolean isTombstone) {}
@@ -78,7 +79,8 @@ final class TopicHistory {
 
     private void register(Shape.Struct shape) {
         var definition = new SchemaDefinition(format.type(), format.schema(shape), List.of(), null, null);
-        versions.add(new Version(registry.register(topic + "-value", definition, false, Map.of()).id(), shape));
+        versions.add(new Version(registry.register(topic + "-value", definition, false, Map.of()).id(),
+                registry.parse(definition, SubjectNames.USUAL_CONTEXT).recordName(), shape));
     }
 
     /// Sends a record that fits. A table stops if its first ones do not.
@@ -105,8 +107,10 @@ final class TopicHistory {
 
     private Sent sendValue(Producer<byte[], byte[]> producer, int partition, Version version) throws IOException {
         Object value = version.shape.value(random);
-        return send(producer, partition, marked(version.id, format.encode(version.shape, value)),
+        var cells = new HashMap<Object, Object>(
                 (Map<?, ?>) Shape.cell(version.shape, format.received(version.shape, value)));
+        if (version.type != null) cells.put("_type", version.type);
+        return send(producer, partition, marked(version.id, format.encode(version.shape, value)), cells);
     }
 
     private Sent sendBad(Producer<byte[], byte[]> producer, int partition, byte[] value) {
@@ -129,7 +133,8 @@ final class TopicHistory {
             record.headers().add("trace", header);
             headers.add(new TreeMap<>(Map.of("key", "trace", "value", bytes(header))));
         }
-        var cells = new HashMap<Object, Object>(isLatest && !hasKey ? error(value) : ofValue);
+        var cells = new HashMap<Object, Object>(ofValue);
+        if (isLatest && !hasKey) cells.putAll(error(value));
         cells.putAll(Map.of("_timestamp", "time " + timeMs * 1_000, "_headers", headers));
         if (hasKey) cells.put("_key", key);
         if (!isLatest) cells.put("_tombstone", value == null);
