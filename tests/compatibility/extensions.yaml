@@ -885,6 +885,19 @@ sections:
         since: 1.0.0
         purpose: What has stopped the table, and the causes that `moldau table resume` has accepted.
         apache: It does not see them.
+      - names: [moldau.format 2, moldau.column-notes, moldau.source, moldau.keys-of-eight-bytes]
+        code: [moldau.column-notes, moldau.source, moldau.keys-of-eight-bytes]
+        since: 2.0.0
+        purpose: >-
+          The former names and Protobuf numbers of columns, the columns and the last truncation of a database's table, and whether
+          short keys have schemas. In this format, `moldau.offsets` also has a checksum of each partition's last record.
+        apache: It does not see them.
+      - names: [moldau.deleted-keys, moldau.day-mark, moldau.keep-rows-ms, moldau.repaired]
+        since: 2.0.0
+        purpose: >-
+          The Parquet files with the digests of deleted keys, since when deleted rows may stay in their files, the age at which rows
+          expire, and how many errors were repaired.
+        apache: It does not see them.
 
   - title: Streams
     text: |
@@ -985,6 +998,7 @@ others: [
   # Columns and fields.
   _claim_names, _format, _headers, _key, _namespace, _nonfinite, _nulls, _offset, _partition, _schema, _schema_id,
   _timestamp, _expr, _type, _value, __debezium_unavailable_value, _error, _raw, _tombstone, _topic_partition,
+  _lsn, _rest, __deleted, __debezium.context.connectorName, __dbz__physicalTableIdentifier,
   # Packages, properties, and parts of the names of metrics and settings.
   .entity., .heartbeat.interval.ms, .key.file, .s., .serde., moldau.broker., moldau.client., moldau.client.events,
   moldau.client.events., moldau.connect.jars, moldau.connect.worker.file, moldau.given.objects, moldau.log,

@@ -13,8 +13,9 @@ import moldau.wire.batch.SchemaMark;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 
-/// Fills a topic for `tables.sh`: `TableLoad.java BROKERS TOPIC SCHEMA_ID COUNT STEP`. The records have every STEP-th
-/// key. Their values follow `orders.avsc`, and are random so that Parquet cannot compress them better than real ones.
+/// Fills a topic for `tables.sh`: `TableLoad.java BROKERS TOPIC SCHEMA_ID COUNT STEP`. The records have one random key of
+/// every STEP. Their values follow `orders.avsc`, and are random so that Parquet cannot compress them better than real
+/// ones.
 public final class TableLoad {
     private static final List<String> COUNTRIES = List.of("DE", "FR", "US", "JP", "BR", "IN", "CZ");
     private static final long FIRST_MS = 1_772_323_200_000L;
@@ -27,9 +28,10 @@ public final class TableLoad {
         int schemaId = Integer.parseInt(args[2]);
         long count = Long.parseLong(args[3]);
         long step = Long.parseLong(args[4]);
-        var random = new SplittableRandom(step);
+        var random = new SplittableRandom();
         try (Producer producer = Producer.open(Map.of("bootstrap.servers", args[0], "batch.size", "262144"))) {
-            for (long id = 0; id < count * step; id += step) {
+            for (long first = 0; first < count * step; first += step) {
+                long id = first + random.nextLong(step);
                 byte[] value = SchemaMark.before(schemaId, order(id, random));
                 producer.send(Event.of(args[1], ("order-" + id).getBytes(UTF_8), value));
             }

@@ -2,16 +2,16 @@
 # Writes a backlog of Avro records to Iceberg tables in a directory, and prints what that costs. The parts are:
 #   sink     `moldau table` and Iceberg's sink for Kafka Connect take turns on the same backlog
 #   memory   `moldau table` writes that backlog, and one of ten times its size
-#   updates  a round applies scattered updates to `latest` tables of both sizes
+#   updates  many commits apply scattered updates to `latest` tables of both sizes
 # Needs Linux, GNU time, curl, jq, 10 GB of disk, and for `sink` what install_iceberg in .ci/install.sh downloads.
 #
-#   [RECORDS=2500000] [RUNS=3] [PORT=19710] tests/system/benchmarks/tables.sh PART...
+#   [RECORDS=2500000] [RUNS=3] [COMMITS=30] [PORT=19710] tests/system/benchmarks/tables.sh PART...
 set -euo pipefail
 [[ "$* " =~ ^((sink|memory|updates)\ )+$ ]] || { echo "usage: $0 sink|memory|updates..." >&2; exit 2; }
 # The small backlog fills more than one round, so the writer already needs all the memory that a round takes.
 declare -A records=([small]=${RECORDS:-2500000})
 records[large]=$((10 * records[small]))
-updated_keys=100000 runs=${RUNS:-3} port=${PORT:-19710} ticks=$(getconf CLK_TCK)
+updated_keys=100000 update_commits=${COMMITS:-30} runs=${RUNS:-3} port=${PORT:-19710} ticks=$(getconf CLK_TCK)
 # shellcheck source=tests/system/benchmarks/lone-node.sh
 . "$(dirname "$0")/lone-node.sh" "$port"
 downloads=$root/tests/system/target/connect
@@ -125,22 +125,30 @@ memory() {
   done
 }
 
-commits() { grep -c 'caught up' writer.out || true; }
-has_commits() { (($(commits) >= $1)); }
+has_read() { grep -q "from $1 records 0 errors; caught up" < <(tr -d , < writer.out); }
 
-# The writer is paused while the updates are produced, so that one round gets them all.
+# The writer is paused while the updates are produced, so that one round gets them all. Its merges count too.
 update() { # TOPIC
-  local size before began known
-  size=$(summary "$1" total-files-size) known=$(commits)
-  kill -STOP "$writer"
-  produce "$1" "$updated_keys" $((records[$1] / updated_keys))
-  before=$(cpu_seconds "$writer") began=$(date +%s.%N)
-  kill -CONT "$writer"
-  await has_commits $((known + 1))
-  echo "measured: $updated_keys updates in a table of $((size / 1000000)) MB:" \
-    "CPU $(calculate "$(cpu_seconds "$writer") - $before") s, $(calculate "$(date +%s.%N) - $began") s in all," \
-    "$(($(summary "$1" added-files-size) / 1000000)) MB written, peak memory $(peak_mb "$writer") MB"
-  has_rows "$1" || { cat writer.out >&2; exit 1; }
+  local size before commit
+  size=$(summary "$1" total-files-size) before=$(cpu_seconds "$writer")
+  for ((commit = 1; commit <= update_commits; commit++)); do
+    kill -STOP "$writer"
+    produce "$1" "$updated_keys" $((records[$1] / updated_keys))
+    kill -CONT "$writer"
+    await has_read $((records[$1] + commit * updated_keys))
+    await is_idle
+  done
+  echo "measured: $update_commits commits of $updated_keys updates in a table of $((size / 1000000)) MB:" \
+    "CPU $(calculate "($(cpu_seconds "$writer") - $before) / $update_commits") s each," \
+    "$(grep -c merged writer.out || true) merges, peak memory $(peak_mb "$writer") MB"
+  grep 'rows from' writer.out | tail -1 | tr -d , | grep -q ": ${records[$1]} rows" || { cat writer.out >&2; exit 1; }
+}
+
+is_idle() {
+  local before
+  before=$(cpu_seconds "$writer")
+  sleep 0.5
+  awk "BEGIN { exit ($(cpu_seconds "$writer") - $before > 0.1) }"
 }
 
 updates() {
@@ -149,7 +157,8 @@ updates() {
     fill "$topic"
     "$moldau" table run "$topic" --to lake --mode latest --interval 2s > writer.out 2>&1 &
     writer=$!
-    await has_commits 1
+    await has_read "${records[$topic]}"
+    await is_idle
     echo "measured: a latest table is built from ${records[$topic]} records: CPU $(cpu_seconds "$writer") s"
     update "$topic"
     stop_writer
