@@ -13,9 +13,9 @@ import moldau.wire.batch.SchemaMark;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 
-/// Fills a topic for `tables.sh`: `TableLoad.java BROKERS TOPIC SCHEMA_ID COUNT STEP`. The records have one random key of
-/// every STEP. Their values follow `orders.avsc`, and are random so that Parquet cannot compress them better than real
-/// ones.
+/// Fills a topic for `tables.sh`: `TableLoad.java BROKERS TOPIC SCHEMA_ID COUNT STEP`. The records have one random key
+/// of every STEP. Their values follow `orders.avsc`, and are random so that Parquet cannot compress them better than
+/// real ones.
 public final class TableLoad {
     private static final List<String> COUNTRIES = List.of("DE", "FR", "US", "JP", "BR", "IN", "CZ");
     private static final long FIRST_MS = 1_772_323_200_000L;

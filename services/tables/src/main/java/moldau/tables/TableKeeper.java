@@ -23,6 +23,8 @@ final class TableKeeper {
     private static final long TIDY_RETRY_MS_MAX = 600_000;
     /// After longer pauses, only the next read makes another attempt due.
     private static final long TIDY_RETRY_MS_AT_ONCE = 4_000;
+    /// After merges for this long, a read that is due comes before the next one.
+    private static final long TIDYING_MS_MAX = 15_000;
     /// How often a table looks whether the transactions have ended that were open at its start.
     private static final long TRANSACTION_POLL_MS = 2_000;
     /// A group without members loses its offsets after `offsets.retention.minutes`.
@@ -33,6 +35,7 @@ final class TableKeeper {
     private final TableWriter.Listener listener;
     private final TableRounds rounds;
     private long readAtMs;
+    private long lastReadMs;
     /// When to look for merges and sweeps, which only a read can make due.
     private long tidyAtMs = Long.MAX_VALUE;
     private long tidyNotBeforeMs;
@@ -89,7 +92,7 @@ final class TableKeeper {
 
     void runRound() {
         long beganMs = OsClock.CLOCK.nowMs();
-        boolean tidies = tidyAtMs <= beganMs;
+        boolean tidies = tidyAtMs <= beganMs && (beganMs < readAtMs || beganMs - lastReadMs < TIDYING_MS_MAX);
         try {
             Round round = rounds.run(!tidies, tidies);
             // A read that the end of the process has cut short does not show that a trouble is over.
@@ -99,9 +102,10 @@ final class TableKeeper {
             if (goal == null) goal = rounds.topic();
             retryMs = RETRY_MS_MIN;
             if (tidies) {
-                tidied(round);
+                tidied(round, nowMs);
             } else {
-                if (nowMs >= tidyNotBeforeMs) tidyAtMs = 0;
+                lastReadMs = nowMs;
+                if (nowMs >= tidyNotBeforeMs) tidyAtMs = nowMs;
                 readAtMs = nowMs + pauseMs(round, report, nowMs - beganMs);
             }
             TableStop stop = report == null ? null : report.record().progress().stop();
@@ -115,8 +119,8 @@ final class TableKeeper {
         }
     }
 
-    private void tidied(Round round) {
-        if (!round.task().rewritesFiles() || round.step() != Round.Step.LANDED) tidyAtMs = Long.MAX_VALUE;
+    private void tidied(Round round, long nowMs) {
+        tidyAtMs = round.task().rewritesFiles() && round.step() == Round.Step.LANDED ? nowMs : Long.MAX_VALUE;
         if (round.task() != failedTidying && round.task() != Round.Task.NONE) return;
         failedTidying = null;
         tidyRetryMs = RETRY_MS_MIN;
