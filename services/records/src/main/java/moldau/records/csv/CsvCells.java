@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
@@ -19,7 +19,7 @@ public final class CsvCells {
     /// A double holds any number of this many digits.
     static final int EXACT_DIGITS = 15;
     /// What pandas takes for a missing value.
-    private static final Set<String> MISSING = Set.of("", "NA", "N/A", "n/a", "#N/A", "#N/A N/A", "#NA", "<NA>", "NULL",
+    static final Set<String> MISSING = Set.of("", "NA", "N/A", "n/a", "#N/A", "#N/A N/A", "#NA", "<NA>", "NULL",
             "null", "None", "NaN", "nan", "-NaN", "-nan", "1.#IND", "-1.#IND", "1.#QNAN", "-1.#QNAN");
     private static final int MISSING_CHARS_MAX = MISSING.stream().mapToInt(String::length).max().orElseThrow();
 
@@ -74,20 +74,21 @@ public final class CsvCells {
     /// Begins the file. The rows before were only counted.
     public String header(List<String> names) {
         hasShownQuotes = false;
-        return CsvLine.of(names, isPlain);
+        return CsvLine.of(names.toArray(), isPlain);
     }
 
     /// @param names is never changed, and is best the same object for all rows
     /// @param cells as [CsvLine] takes them
-    /// @param isDeclared whether a schema gives the field of this name its type when it is imported
-    public String row(List<String> names, List<?> cells, Predicate<String> isDeclared) {
+    /// @param isDeclared whether a schema gives the field at this index its type when it is imported
+    public String row(List<String> names, List<?> cells, IntPredicate isDeclared) {
         if (names != lastNames) arrange(names);
         boolean keepsNaN = hasNonfinite || valueIndex >= 0 && cells.get(valueIndex) != null;
-        var written = new ArrayList<>(cells.size());
-        for (Object each : cells) {
-            Column column = inOrder[written.size()];
-            written.add(each instanceof String text ? marked(column, text) : each);
-            if (isForImport && column.isData) see(column, each, isDeclared);
+        var written = new Object[cells.size()];
+        for (int i = 0; i < written.length; i++) {
+            Column column = inOrder[i];
+            Object each = cells.get(i);
+            written[i] = each instanceof String text ? marked(column, text) : each;
+            if (isForImport && column.isData) see(i, each, isDeclared);
             if (!keepsNaN && each instanceof Double number && number.isNaN()) column.unnamedNaNs++;
         }
         if (hasMixedColumn && !hasShownQuotes) hasShownQuotes = quoteNeedlessly(written);
@@ -98,10 +99,10 @@ public final class CsvCells {
     /// quotes. So a file with such a column has one text in quotes that needs none, which is usually a timestamp.
     ///
     /// @return false if the row has no text for that
-    private static boolean quoteNeedlessly(List<Object> cells) {
-        for (int i = 0; i < cells.size(); i++) {
-            if (cells.get(i) instanceof String text && ExportedCell.losesQuotes(text) && !CsvLine.isFormula(text)) {
-                cells.set(i, new CsvLine.Spelled('"' + text + '"'));
+    private static boolean quoteNeedlessly(Object[] cells) {
+        for (int i = 0; i < cells.length; i++) {
+            if (cells[i] instanceof String text && ExportedCell.losesQuotes(text) && !CsvLine.isFormula(text)) {
+                cells[i] = new CsvLine.Spelled('"' + text + '"');
                 return true;
             }
         }
@@ -119,40 +120,45 @@ public final class CsvCells {
 
     private Object marked(Column column, String text) {
         boolean isMarkedIfJson = isForImport && column.isField;
+        if (OrdinaryText.is(text)) return isMarkedIfJson ? ExportedCell.withoutZeros(text) : text;
         boolean holdsJson = isMarkedIfJson && ExportedCell.holdsStructure(text);
         if (!isPlain && (holdsJson || CsvLine.isFormula(text))) column.guarded++;
         if (isPlain && (holdsJson || text.startsWith("'") && CsvLine.isFormula(text))) column.doubtfulTexts++;
         return isMarkedIfJson && !(isPlain && holdsJson) ? ExportedCell.of(text) : text;
     }
 
-    private void see(Column column, Object cell, Predicate<String> isDeclared) {
+    private void see(int index, Object cell, IntPredicate isDeclared) {
+        Column column = inOrder[index];
         column.kinds.see(cell);
         hasMixedColumn |= column.isField && column.kinds.areMixed();
         if (cell == null) column.hasGaps = true;
-        else if (cell instanceof String text) seeText(column, text, isDeclared);
-        else if (cell instanceof BigDecimal number) seeNumber(column, number, isDeclared);
+        else if (cell instanceof String text) seeText(index, text, isDeclared);
+        else if (cell instanceof BigDecimal number) seeNumber(index, number, isDeclared);
         else if (cell instanceof Double || cell instanceof CsvLine.Spelled) column.hasFractions = true;
     }
 
-    private void seeText(Column column, String text, Predicate<String> isDeclared) {
+    private void seeText(int index, String text, IntPredicate isDeclared) {
+        if (OrdinaryText.is(text)) return;
         if (!looksMissing(text) && !looksTyped(text) || !isPlain && CsvLine.isFormula(text)) return;
-        if (isExactlyWhole(text) && (!column.isField || isDeclared.test(column.name))) column.wholeTexts++;
+        Column column = inOrder[index];
+        if (isExactlyWhole(text) && (!column.isField || isDeclared.test(index))) column.wholeTexts++;
         else column.doubtfulTexts++;
     }
 
-    private static void seeNumber(Column column, BigDecimal number, Predicate<String> isDeclared) {
+    private void seeNumber(int index, BigDecimal number, IntPredicate isDeclared) {
+        Column column = inOrder[index];
         if (number.scale() > 0) {
             column.hasFractions = true;
             if (isRounded(number)) column.longNumbers++;
         } else if (number.precision() - number.scale() > EXACT_DIGITS) {
             column.longNumbers++;
-        } else if (column.isField && !isDeclared.test(column.name)) {
+        } else if (column.isField && !isDeclared.test(index)) {
             column.wholeNumbers++;
         }
     }
 
     /// Whether a program that guesses types takes the text for a number or a boolean.
-    private static boolean looksTyped(String text) {
+    static boolean looksTyped(String text) {
         String word = text.trim();
         int start = afterSign(word, 0);
         int end = start + NumberText.digitsAt(word, start);

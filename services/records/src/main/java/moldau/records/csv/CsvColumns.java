@@ -2,9 +2,9 @@ package moldau.records.csv;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +36,23 @@ public final class CsvColumns {
     /// An import takes a row of this many cells, with all additions.
     private static final int COLUMNS_MAX = InputLimit.CSV_COLUMNS.max() - (RESERVED.size() - RECORD_PARTS.size());
 
-    private final Map<String, FieldPath> columns = new LinkedHashMap<>();
+    private static final class Column {
+        private final String name;
+        private final FieldPath path;
+        private final int index;
+        /// The field that has last come after this one in a record, and its column.
+        private String followerName;
+        private Column follower;
+
+        Column(String name, FieldPath path, int index) {
+            this.name = name;
+            this.path = path;
+            this.index = index;
+        }
+    }
+
+    private final List<Column> columns = new ArrayList<>();
+    private final Map<String, Column> byName = new HashMap<>();
     /// Those of `_value`, `_nulls`, `_nonfinite` and `_headers` that are needed, which come last.
     private final Set<String> additions = new TreeSet<>(Comparator.reverseOrder());
     private final boolean isChosen;
@@ -44,19 +60,38 @@ public final class CsvColumns {
     private long nameChars;
     /// The last result of [#names].
     private List<String> names = List.of();
+    /// The last timestamp and its cell. The records of a batch mostly have the same.
+    private long lastTimestampMs;
+    private Object lastTimestamp;
 
     /// Starts with the timestamp, partition, offset and key. [#widen] adds the other columns.
     public CsvColumns(boolean isPlain) {
         this.isPlain = isPlain;
-        for (String each : RECORD_PARTS) columns.put(each, FieldPath.of(each));
+        for (String each : RECORD_PARTS) append(each, FieldPath.of(each));
         isChosen = false;
     }
 
     /// Has exactly these columns.
     public CsvColumns(List<String> names) {
-        for (String each : names) columns.put(each, FieldPath.of(each));
+        for (String each : names) append(each, FieldPath.of(each));
         isChosen = true;
         isPlain = false;
+    }
+
+    private void append(String name, FieldPath path) {
+        var column = new Column(name, path, columns.size());
+        if (byName.putIfAbsent(name, column) == null) columns.add(column);
+    }
+
+    /// Records mostly have their fields in the same order, and their names are the very same strings.
+    ///
+    /// @return null if no column has this name
+    private Column after(Column before, String name) {
+        if (before.follower == null || before.followerName != name) {
+            before.followerName = name;
+            before.follower = byName.get(name);
+        }
+        return before.follower;
     }
 
     /// Whether a column of an export is no field of the value.
@@ -71,10 +106,12 @@ public final class CsvColumns {
         if (isChosen) return;
         var row = new Row(record);
         if (row.lackingField != null) {
-            for (String each : record.names()) if (!columns.containsKey(each) && canBeColumn(each)) add(each);
+            for (String each : record.ordered().keySet()) {
+                if (!byName.containsKey(each) && canBeColumn(each)) add(each);
+            }
             row = new Row(record);
         }
-        additions.addAll(row.needs.keySet());
+        if (!row.needs.isEmpty()) additions.addAll(row.needs.keySet());
     }
 
     private void add(String field) {
@@ -83,7 +120,7 @@ public final class CsvColumns {
                             + InputLimit.CSV_COLUMNS.max() + " columns of a CSV file can hold")
                     .hint("choose the columns", "moldau consume -o csv --columns _key,_value");
         }
-        columns.put(field, FieldPath.ofValue(field));
+        append(field, FieldPath.ofValue(field));
         nameChars += field.length();
     }
 
@@ -105,7 +142,8 @@ public final class CsvColumns {
     /// Returns the same object until a column is added.
     public List<String> names() {
         if (names.size() < columns.size() + additions.size()) {
-            var all = new ArrayList<>(columns.keySet());
+            var all = new ArrayList<String>();
+            for (Column each : columns) all.add(each.name);
             all.addAll(additions);
             names = List.copyOf(all);
         }
@@ -125,6 +163,14 @@ public final class CsvColumns {
         return value == null ? new CsvLine.Spelled(ExportedBytes.TOMBSTONE) : ExportedBytes.of(value);
     }
 
+    private Object timestampOf(RecordFields record, FieldPath path) {
+        if (lastTimestamp == null || record.stored().timestampMs() != lastTimestampMs) {
+            lastTimestampMs = record.stored().timestampMs();
+            lastTimestamp = path.exportedIn(record);
+        }
+        return lastTimestamp;
+    }
+
     /// Without a schema, such a field is read as null. A value with a schema begins with a zero byte.
     private static boolean hasBareNaN(byte[] value) {
         if (value == null || value.length == 0 || value[0] == 0) return false;
@@ -135,10 +181,17 @@ public final class CsvColumns {
     /// One record in the columns as they are now. Its fields are examined once, however much is asked about it.
     public final class Row {
         private final RecordFields record;
+        /// The value's fields, by the indexes of their columns.
+        private final Object[] fields = new Object[columns.size()];
         /// The cells that the record needs beside its fields, by their columns.
         private final Map<String, Object> needs = new HashMap<>();
         /// The first field that could have a column, and has none.
         private String lackingField;
+        /// The column of the last field that was examined and has one.
+        private Column lastColumn;
+        private boolean areKept = true;
+        /// A row whose cells a program may save as empty could not be imported again.
+        private boolean looksEmpty = true;
 
         private Row(RecordFields record) {
             this.record = record;
@@ -153,24 +206,28 @@ public final class CsvColumns {
 
         /// @return whether the cells of the fields give the value back
         private boolean examineFields() {
-            Map<String, Object> fields = record.object();
-            boolean areKept = true;
-            // A row whose cells a program may save as empty could not be imported again.
-            boolean looksEmpty = true;
-            for (String name : record.names()) {
-                FieldPath path = columns.get(name);
-                Object field = fields.get(name);
-                if (path == null && lackingField == null && canBeColumn(name)) lackingField = name;
-                areKept = areKept && path != null && path.inner() != null && isKeptByItsCell(field, path);
-                looksEmpty = looksEmpty && CsvCells.looksMissing(field);
-                if (field == null) nameIn(NULLS, name);
-                if (isPlain && record.exported(name) instanceof Double) nameIn(NONFINITE, name);
-            }
+            lastColumn = columns.getFirst();
+            record.ordered().forEach(this::examine);
             return areKept && !looksEmpty && !hasBareNaN(record.stored().value()) && !record.isMoreThanItsFields();
+        }
+
+        private void examine(String name, Object field) {
+            Column column = after(lastColumn, name);
+            if (column != null) {
+                fields[column.index] = field;
+                lastColumn = column;
+            } else if (lackingField == null && canBeColumn(name)) {
+                lackingField = name;
+            }
+            areKept = areKept && column != null && isKeptByItsCell(field, column.path);
+            looksEmpty = looksEmpty && CsvCells.looksMissing(field);
+            if (field == null) nameIn(NULLS, name);
+            if (isPlain && record.exported(name, field) instanceof Double) nameIn(NONFINITE, name);
         }
 
         /// NaN and the infinities come back as numbers only if a schema or the column `_nonfinite` says so.
         private boolean isKeptByItsCell(Object field, FieldPath path) {
+            if (path.inner() == null) return false;
             return field instanceof Double ? isPlain || path.isDeclaredIn(record) : ExportedCell.keeps(field);
         }
 
@@ -199,20 +256,24 @@ public final class CsvColumns {
 
         /// Returns the line without its line break.
         public String line(CsvCells writer) {
-            var cells = new ArrayList<>(columns.size() + additions.size());
-            columns.forEach((name, path) -> cells.add(cell(name, path)));
+            var cells = new Object[columns.size() + additions.size()];
+            int count = 0;
+            for (; count < columns.size(); count++) cells[count] = cell(columns.get(count));
             if (!additions.isEmpty()) {
                 Map<String, Object> added = added();
-                for (String each : additions) cells.add(added.get(each));
+                for (String each : additions) cells[count++] = added.get(each);
             }
-            return writer.row(names(), cells, name -> columns.get(name).isDeclaredIn(record));
+            return writer.row(names(), Arrays.asList(cells), index -> columns.get(index).path.isDeclaredIn(record));
         }
 
-        private Object cell(String name, FieldPath path) {
-            if (!isChosen && path.inner() != null) return record.exported(name);
+        private Object cell(Column column) {
+            String name = column.name;
+            FieldPath path = column.path;
+            if (!isChosen && path.inner() != null) return record.exported(name, fields[column.index]);
+            if (path.part() == FieldPath.Part.TIMESTAMP) return timestampOf(record, path);
             if (name.equals(HEADERS)) return ExportedBytes.ofHeaders(record.stored().headers());
             // An import recognizes an export by its offsets, and only then looks for the marks of tombstones.
-            boolean isMarked = name.equals(VALUE) && record.stored().value() == null && columns.containsKey(OFFSET);
+            boolean isMarked = name.equals(VALUE) && record.stored().value() == null && byName.containsKey(OFFSET);
             return isMarked ? wholeValue(null) : path.exportedIn(record);
         }
     }

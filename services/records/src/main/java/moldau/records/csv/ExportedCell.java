@@ -16,13 +16,14 @@ public final class ExportedCell {
 
     private ExportedCell() {}
 
-    /// @param field as [PlainJson] represents values
-    /// @return what [CsvLine] is to write
-    static Object of(Object field) {
-        if (!(field instanceof String text)) return field;
-        if (holdsStructure(text)) return "'" + text;
-        // A zero byte would make the whole file binary data for most programs, and for the import. `indexOf` looks at
-        // many characters at once, and `replace` at one.
+    /// Returns what [CsvLine] is to write for a field that is a text.
+    static String of(String text) {
+        return holdsStructure(text) ? "'" + text : withoutZeros(text);
+    }
+
+    /// A zero byte would make the whole file binary data for most programs, and for the import.
+    static String withoutZeros(String text) {
+        // `indexOf` looks at many characters at once, and `replace` at one.
         return text.indexOf('\0') < 0 ? text : text.replace('\0', REPLACEMENT);
     }
 

@@ -26,6 +26,8 @@ public final class ValueTree implements BoxingSink {
     private Object[] outer = new Object[2 * USUAL_DEPTH];
     private int outerCount;
     private Object whole;
+    /// Null unless the outermost object is expected to have these names.
+    private FieldOrder likelyOrder;
 
     public ValueTree(boolean namesBranches) {
         this(namesBranches, false);
@@ -39,6 +41,14 @@ public final class ValueTree implements BoxingSink {
     /// Returns a sink whose tree has `BigDecimal` for all finite numbers, `Double` for others, and Base64 for bytes.
     public static ValueTree comparable(boolean namesBranches) {
         return new ValueTree(namesBranches, true);
+    }
+
+    /// Speeds up a value whose outermost names are these. That object may then be unmodifiable.
+    ///
+    /// @param order null if none is known
+    public ValueTree expecting(FieldOrder order) {
+        likelyOrder = order;
+        return this;
     }
 
     public Object value() {
@@ -96,6 +106,10 @@ public final class ValueTree implements BoxingSink {
     @Override
     @SuppressWarnings("unchecked")
     public void put(Object value) {
+        if (open instanceof FieldOrder.Fields fields) {
+            if (fields.append(field, value)) return;
+            open = fields.copy();
+        }
         if (open instanceof LinkedHashMap<?, ?> map) ((Map<String, Object>) map).put(field, value);
         else if (open instanceof ArrayList<?> list) ((List<Object>) list).add(value);
         else if (open == null) whole = value;
@@ -149,7 +163,8 @@ public final class ValueTree implements BoxingSink {
 
     @Override
     public void beginObject(String typeName) {
-        begin(typeName == null ? new LinkedHashMap<>() : new NamedRecord(typeName));
+        if (typeName != null) begin(new NamedRecord(typeName));
+        else begin(open == null && likelyOrder != null ? likelyOrder.emptyObject() : new LinkedHashMap<>());
     }
 
     @Override

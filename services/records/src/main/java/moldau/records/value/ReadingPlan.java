@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import moldau.base.Printable;
 import moldau.records.format.DataType;
+import moldau.records.format.FieldOrder;
 import moldau.records.format.JsonReading;
 import moldau.records.format.JsonSpelling;
 import moldau.records.format.MeaningSink;
@@ -48,6 +49,8 @@ public final class ReadingPlan {
     private boolean isTooDeep;
     private ValueType type;
     private List<ValueType> rivalTypes;
+    /// Null unless the last value of [#readInLastOrder] was an object.
+    private FieldOrder lastOrder;
 
     /// @param message of Protobuf; null for other formats
     ReadingPlan(String name, ParsedSchema writer, LatestSchemas.Latest latest, String message, MemoryMeter meter) {
@@ -97,6 +100,13 @@ public final class ReadingPlan {
         } catch (IllegalArgumentException e) {
             throw name == null ? e : new IllegalArgumentException(mismatch(name, e), e);
         }
+    }
+
+    /// Returns the tree of a whole value, which is built faster if its fields are those of the one before.
+    Object readInLastOrder(ByteBuffer payload, Form form, ValueTree tree) {
+        read(payload, form, FieldSelection.ALL, tree.expecting(lastOrder));
+        lastOrder = FieldOrder.of(tree.value());
+        return tree.value();
     }
 
     /// Whether the value that was last read as [Form#MEANT] is known to be the same as [Form#EXPORTED].

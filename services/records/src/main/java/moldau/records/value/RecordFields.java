@@ -3,6 +3,7 @@ package moldau.records.value;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class RecordFields {
     /// The value as [#value] has read it; null if it has no fields.
     private TypedValue typedValue;
     private Object exportedValue = UNPARSED;
-    private Set<String> names;
+    private Map<String, Object> ordered;
     private Flaw undecodable;
     /// The decoded key and value. Each is null unless it was decoded.
     private Decoded.Text decodedKey;
@@ -69,7 +70,7 @@ public final class RecordFields {
     void setValue(Decoded.Text decoded, FieldSelection wanted) {
         decodedValue = decoded;
         selected = wanted;
-        names = null;
+        ordered = null;
         value = UNPARSED;
         writtenValue = UNPARSED;
         exportedValue = UNPARSED;
@@ -120,7 +121,9 @@ public final class RecordFields {
         if (!hasSchema()) return carriesSchema();
         if (!(exportedValue() instanceof Map<?, ?> exported) || NamedBranch.occursIn(exported)) return true;
         if (exported == value) return false;
-        for (String name : names()) if (!isAlike(exported(name), exported.get(name))) return true;
+        for (Map.Entry<String, Object> each : object().entrySet()) {
+            if (!isAlike(exported(each.getKey(), each.getValue()), exported.get(each.getKey()))) return true;
+        }
         return false;
     }
 
@@ -140,8 +143,9 @@ public final class RecordFields {
 
     /// Returns an outermost field of the value for a cell of an export. It is what it means, except that the texts of
     /// times, and all parts of objects and lists, are as in a whole value.
-    public Object exported(String name) {
-        Object meant = object().get(name);
+    ///
+    /// @param meant the field as [#object] has it
+    public Object exported(String name, Object meant) {
         if (!hasSchema() || exportedValue() == value) return meant instanceof TimeValue time ? time.toString() : meant;
         Object stored = exportedValue() instanceof Map<?, ?> fields ? fields.get(name) : null;
         if (meant instanceof TimeValue time) return stored instanceof String text ? text : time.toString();
@@ -215,15 +219,16 @@ public final class RecordFields {
         return value() instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
     }
 
-    /// The names of those fields. An older record has them in the order of the latest schema.
-    public Set<String> names() {
-        if (!hasEvolved() || !(type(false) instanceof ValueType.Struct latest)) return object().keySet();
-        if (names == null) {
-            names = new LinkedHashSet<>(latest.fields().keySet());
-            names.retainAll(object().keySet());
-            names.addAll(object().keySet());
+    /// As [#object], but an older record has its fields in the order of the latest schema.
+    public Map<String, Object> ordered() {
+        Map<String, Object> fields = object();
+        if (!hasEvolved() || !(type(false) instanceof ValueType.Struct latest)) return fields;
+        if (ordered == null) {
+            ordered = new LinkedHashMap<>();
+            for (String name : latest.fields().keySet()) if (fields.containsKey(name)) ordered.put(name, null);
+            ordered.putAll(fields);
         }
-        return names;
+        return ordered;
     }
 
     /// Returns the [FieldPath] names of the value's first `countMax` leaf fields.

@@ -39,7 +39,10 @@ public record TypedValue(ReadingPlan plan, ByteBuffer payload) {
 
     /// Returns the wanted fields as [RecordFields] has them.
     Object fields(ReadingPlan.Form form, FieldSelection wanted) {
-        return tree(form, wanted, ValueTree.comparable(form == ReadingPlan.Form.EXPORTED));
+        ValueTree tree = ValueTree.comparable(form == ReadingPlan.Form.EXPORTED);
+        // A selection has too few fields to gain from a known order, and they are sought by name.
+        return wanted.isAll() && plan.writer() == null ? plan.readInLastOrder(payload, form, tree)
+                : tree(form, wanted, tree);
     }
 
     private Object tree(ReadingPlan.Form form, FieldSelection wanted, ValueTree tree) {
