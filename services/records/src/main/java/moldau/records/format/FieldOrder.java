@@ -21,7 +21,8 @@ public final class FieldOrder {
 
     /// Returns the order of a [ValueTree]'s outermost object, or null if the tree is no object.
     public static FieldOrder of(Object tree) {
-        if (tree instanceof Fields fields) return fields.order();
+        // After one very wide object, narrow ones must not all get its array.
+        if (tree instanceof Fields fields && fields.count == fields.values.length) return fields.order();
         return tree instanceof Map<?, ?> map ? new FieldOrder(map.keySet().toArray(String[]::new)) : null;
     }
 
