@@ -42,8 +42,8 @@ class LazyRecordTest implements LazyRecord.Parts {
     void jsonHasOnlyTheWantedFieldsUntilAllAreAskedFor() {
         LazyRecord record = lazy("{\"id\":1,\"total\":2,\"lines\":[{\"sku\":\"a\"}]}");
 
-        assertEquals(Set.of("total"), record.with(LazyRecord.Need.VALUE, TOTAL).names());
-        assertEquals(Set.of("id", "total", "lines"), record.whole().names());
+        assertEquals(Set.of("total"), record.with(LazyRecord.Need.VALUE, TOTAL).ordered().keySet());
+        assertEquals(Set.of("id", "total", "lines"), record.whole().ordered().keySet());
         assertEquals(1, decodedValues);
     }
 
