@@ -2,6 +2,7 @@ package moldau.s3;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import moldau.base.objectstore.AccessKey;
 import moldau.base.objectstore.ObjectStore.Bucket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,9 +41,9 @@ final class BucketCredentials {
 
     /// @throws IllegalArgumentException if there is no source, or the source lacks something that it needs
     static AwsCredentialsProvider of(Bucket bucket) {
-        if (bucket.keyId() != null) return StaticCredentialsProvider.create(bucket.token() == null
-                ? AwsBasicCredentials.create(bucket.keyId(), bucket.secret().reveal())
-                : AwsSessionCredentials.create(bucket.keyId(), bucket.secret().reveal(), bucket.token().reveal()));
+        if (bucket.keyId() != null) {
+            return StaticCredentialsProvider.create(of(new AccessKey(bucket.keyId(), bucket.secret(), bucket.token())));
+        }
         if (bucket.credentialsFile() != null) return file(bucket.credentialsFile());
         String provider = bucket.credentialsProvider() == null ? ""
                 : bucket.credentialsProvider().substring(bucket.credentialsProvider().lastIndexOf('.') + 1);
@@ -58,6 +59,11 @@ final class BucketCredentials {
             default -> throw new IllegalArgumentException(PREFIX + "credentials.provider.class names " + provider
                     + ", which is not supported. Remove the setting, or see the manual's page on tiered storage");
         };
+    }
+
+    static AwsCredentials of(AccessKey key) {
+        return key.token() == null ? AwsBasicCredentials.create(key.id(), key.secret().reveal())
+                : AwsSessionCredentials.create(key.id(), key.secret().reveal(), key.token().reveal());
     }
 
     /// @param mayBeOnAmazon whether to ask the instance metadata service when no variable names a source

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import moldau.base.objectstore.ObjectStore.Operation;
 import moldau.base.objectstore.StoreFault;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
@@ -36,7 +37,23 @@ final class CallPolicy implements AutoCloseable {
 
     private record Outage(long beganMs, long lastFailureMs) {}
 
+    /// The part that a bucket's credentials take in a call, if they depend on the object.
+    interface Signing {
+        /// For credentials that are the same for all objects, and renew themselves.
+        Signing ALIKE = new Signing() { };
+
+        default <T> T signed(String key, Supplier<T> request) {
+            return request.get();
+        }
+
+        /// Whether this refusal is about credentials in whose place the next attempt gets new ones.
+        default boolean renewsAfter(Operation operation, String key, AwsServiceException refusal) {
+            return false;
+        }
+    }
+
     private final long patienceMs;
+    private final Signing signing;
     private final Map<Object, Retry> retries = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -44,8 +61,9 @@ final class CallPolicy implements AutoCloseable {
     private volatile Outage outage;
 
     /// @param patienceMs how long after its first failure a call is still repeated
-    CallPolicy(long patienceMs) {
+    CallPolicy(long patienceMs, Signing signing) {
         this.patienceMs = patienceMs;
+        this.signing = signing;
     }
 
     /// Whether a store, or a proxy in front of it, says with this HTTP status to try again later.
@@ -61,13 +79,19 @@ final class CallPolicy implements AutoCloseable {
         }
         var call = new Object();
         long failingSinceMs = Long.MAX_VALUE;
+        boolean mayRenew = true;
         try {
             for (int number = 1; ; number++) {
                 try {
-                    T result = attempt.apply(number);
+                    T result = attempt(key, attempt, number);
                     outage = null;
                     return result;
                 } catch (SdkException | UncheckedIOException | IllegalStateException e) {
+                    if (mayRenew && e instanceof AwsServiceException refused
+                            && signing.renewsAfter(operation, key, refused)) {
+                        mayRenew = false;
+                        continue;
+                    }
                     String message = "cannot " + operation.verb() + " " + key + ": " + reason(e);
                     if (!isTemporary(e, number)) throw refusal(message, e);
                     failingSinceMs = Math.min(failingSinceMs, noteOutage());
@@ -78,6 +102,10 @@ final class CallPolicy implements AutoCloseable {
         } finally {
             retries.remove(call);
         }
+    }
+
+    private <T> T attempt(String key, IntFunction<T> attempt, int number) {
+        return signing.signed(key, () -> attempt.apply(number));
     }
 
     /// @return when the outage began

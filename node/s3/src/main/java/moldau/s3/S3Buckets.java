@@ -1,6 +1,7 @@
 package moldau.s3;
 
 import java.net.URI;
+import moldau.base.objectstore.AccessKey;
 import moldau.base.objectstore.ObjectStore;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
@@ -14,15 +15,30 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 
 /// Sets up the client of a bucket. The region and the defaults are given to the client, so that it does not look for
 /// them in profiles or in a cloud's metadata service. [BucketCredentials] chooses the credentials.
-public final class S3Buckets implements ObjectStore.Buckets {
+public final class S3Buckets implements ObjectStore.Buckets, AccessKey.Uses {
     /// A larger body is sent only when the store has agreed to it. A store that refuses closes the connection without
     /// reading much, and its reason would be lost in the failed write.
     private static final long ASK_FIRST_BYTES = 64 << 10;
 
     @Override
     public ObjectStore open(ObjectStore.Bucket bucket) {
-        URI endpoint = bucket.endpoint() == null ? null : endpoint(bucket.endpoint());
-        AwsCredentialsProvider credentials = BucketCredentials.of(bucket);
+        URI endpoint = endpoint(bucket.endpoint());
+        return open(bucket, endpoint, BucketCredentials.of(bucket), CallPolicy.Signing.ALIKE);
+    }
+
+    @Override
+    public ObjectStore open(ObjectStore.Bucket bucket, AccessKey.Lender lender) {
+        var credentials = new LentCredentials(bucket.name(), lender);
+        return open(bucket, endpoint(bucket.endpoint()), credentials, credentials);
+    }
+
+    @Override
+    public AccessKey.Own ownKeys(ObjectStore.Bucket bucket) {
+        return new OwnKeys(BucketCredentials.of(bucket));
+    }
+
+    private static ObjectStore open(
+            ObjectStore.Bucket bucket, URI endpoint, AwsCredentialsProvider credentials, CallPolicy.Signing signing) {
         var connections = new StoreConnections(bucket);
         S3ClientBuilder client = S3Client.builder()
                 .region(Region.of(bucket.region()))
@@ -38,11 +54,14 @@ public final class S3Buckets implements ObjectStore.Buckets {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(S3Configuration.builder().pathStyleAccessEnabled(bucket.isPathStyle())
                         .chunkedEncodingEnabled(false).expectContinueThresholdInBytes(ASK_FIRST_BYTES).build());
-        return new S3Store(client.build(), connections, bucket);
+        return new S3Store(client.build(), connections, bucket, new CallPolicy(bucket.callMs(), signing));
     }
 
     /// Amazon's client takes the host from a [URI], which has none if the name contains an underscore.
+    ///
+    /// @param text null for Amazon's endpoint, which gives null
     private static URI endpoint(String text) {
+        if (text == null) return null;
         URI url = URI.create(text);
         if (url.getHost() != null) return url;
         throw new IllegalArgumentException("the endpoint must be a URL such as http://host:port, and its host name"

@@ -30,11 +30,11 @@ final class S3Store implements ObjectStore {
     /// @param sizes of the objects, by their keys
     private record Listing(Map<String, Long> sizes, List<String> folders) {}
 
-    S3Store(S3Client client, StoreConnections connections, Bucket bucket) {
+    S3Store(S3Client client, StoreConnections connections, Bucket bucket, CallPolicy policy) {
         this.client = client;
         this.connections = connections;
         this.bucket = bucket;
-        this.policy = new CallPolicy(bucket.callMs());
+        this.policy = policy;
     }
 
     @Override

@@ -37,10 +37,19 @@ public final class TierStores {
         ObjectStore.Buckets buckets = world.optionalPart("s3", ObjectStore.Buckets.class).orElseThrow(() ->
                 SettingsRefused.because("Remote storage is configured for S3, but the S3 client is not installed. Put"
                         + " its jars in lib/s3."));
+        ObjectStore.Bucket bucket = describeBucket(world, store);
+        try {
+            return buckets.open(bucket);
+        } catch (IllegalArgumentException e) {
+            throw SettingsRefused.because("The remote storage bucket cannot be used: " + e.getMessage());
+        }
+    }
+
+    public static ObjectStore.Bucket describeBucket(World world, Settings store) {
         // Few stores beside Amazon's have a host name for each bucket.
         boolean isPathStyle = store.isGiven(TierStoreSettings.PATH_STYLE)
                 ? store.get(TierStoreSettings.PATH_STYLE) : store.isGiven(TierStoreSettings.ENDPOINT);
-        var bucket = new ObjectStore.Bucket(store.get(TierStoreSettings.BUCKET),
+        return new ObjectStore.Bucket(store.get(TierStoreSettings.BUCKET),
                 store.get(TierStoreSettings.REGION), store.find(TierStoreSettings.ENDPOINT).orElse(null), isPathStyle,
                 store.find(TierStoreSettings.KEY_ID).map(Secret::reveal).orElse(null),
                 store.find(TierStoreSettings.KEY_SECRET).orElse(null),
@@ -50,11 +59,6 @@ public final class TierStores {
                 store.find(TierStoreSettings.STORAGE_CLASS).orElse(null), store.get(TierStoreSettings.PART_BYTES),
                 store.get(TierStoreSettings.CALL_MS), store.get(TierStoreSettings.ATTEMPT_MS),
                 TierStoreSettings.ROUTE.read(store, world::file));
-        try {
-            return buckets.open(bucket);
-        } catch (IllegalArgumentException e) {
-            throw SettingsRefused.because("The remote storage bucket cannot be used: " + e.getMessage());
-        }
     }
 
     public static KeyRing keys(World world, Settings store) {

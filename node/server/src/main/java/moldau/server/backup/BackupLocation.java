@@ -50,12 +50,31 @@ public final class BackupLocation {
     /// Opens a bucket by the parameters of [#open].
     public static ObjectStore bucket(
             World world, String name, Map<String, String> settings, Map<String, String> environment) {
+        try {
+            return TierStores.bucket(world, ofBucket(name, settings, environment));
+        } catch (SettingsRefused e) {
+            throw refusal(e);
+        }
+    }
+
+    /// What [#bucket] would open.
+    public static ObjectStore.Bucket describeBucket(
+            World world, String name, Map<String, String> settings, Map<String, String> environment) {
+        return TierStores.describeBucket(world, ofBucket(name, settings, environment));
+    }
+
+    private static Settings ofBucket(String name, Map<String, String> settings, Map<String, String> environment) {
         var all = new HashMap<>(settings);
         all.put(TierStoreSettings.BUCKET.key(), name);
         all.putIfAbsent(TierStoreSettings.REGION.key(), Stream.of("AWS_REGION", "AWS_DEFAULT_REGION")
                 .map(environment::get).filter(it -> it != null && !it.isBlank()).findFirst().orElse("us-east-1"));
         all.computeIfAbsent(TierStoreSettings.ENDPOINT.key(), _ -> environment.get("AWS_ENDPOINT_URL"));
-        return bucket(world, parse(all));
+        Settings store = parse(all);
+        if (store.isGiven(TierStoreSettings.KEY_ID) != store.isGiven(TierStoreSettings.KEY_SECRET)) {
+            throw BackupFailure.refused(TierStoreSettings.KEY_ID.key() + " and " + TierStoreSettings.KEY_SECRET.key()
+                    + " must be set together");
+        }
+        return store;
     }
 
     static boolean isBucket(String location) {
@@ -85,18 +104,6 @@ public final class BackupLocation {
         if (!missing.isEmpty()) throw BackupFailure.refused(String.join(" ", missing));
         try {
             return TierStores.keys(world, store);
-        } catch (SettingsRefused e) {
-            throw refusal(e);
-        }
-    }
-
-    private static ObjectStore bucket(World world, Settings store) {
-        if (store.isGiven(TierStoreSettings.KEY_ID) != store.isGiven(TierStoreSettings.KEY_SECRET)) {
-            throw BackupFailure.refused(TierStoreSettings.KEY_ID.key() + " and " + TierStoreSettings.KEY_SECRET.key()
-                    + " must be set together");
-        }
-        try {
-            return TierStores.bucket(world, store);
         } catch (SettingsRefused e) {
             throw refusal(e);
         }
