@@ -28,9 +28,11 @@ final class GrafanaBoards {
     /// What can be chosen on a board: the values of a label.
     record Choice(String name, String metric, String label) {}
 
-    record Board(String name, String title, List<Choice> choices, List<Panel> panels) {}
+    /// @param ofEveryTarget a metric whose labels give the jobs and clusters that can be chosen
+    record Board(String name, String title, String ofEveryTarget, List<Choice> choices, List<Panel> panels) {}
 
     private static final String OF_EVERY_NODE = "kafka_server_raftmetrics_current_epoch";
+    private static final String OF_EVERY_WRITER = "moldau_table_stopped";
 
     private static final List<Panel> CLUSTER = List.of(
             figure("Brokers", "max(kafka_brokers{})"),
@@ -77,11 +79,29 @@ final class GrafanaBoards {
             by("consumergroup", "Members", "short",
                     "kafka_consumergroup_members{consumergroup=~\"$group\"}"));
 
+    private static final List<Panel> TABLES = List.of(
+            figure("Writers", "count(count by (instance) (" + ofTables("stopped") + "))"),
+            figure("Tables", "count(" + perTable(ofTables("stopped")) + ")"),
+            alarm("Stopped tables", "sum(" + perTable(ofTables("stopped")) + ")"),
+            alarm("Failing tables", "sum(" + perTable(ofTables("failing")) + ")"),
+            figure("Rows", "sum(" + perTable(ofTables("rows")) + ")"),
+            figure("Records that did not fit", "sum(" + perTable(ofTables("errors_total")) + ")"),
+            byTable("Lag in offsets", "short", ofTables("lag")),
+            byTable("Time since the last commit", "s", "time() - " + ofTables("last_commit_timestamp_seconds")),
+            byTable("Stopped or failing", "short", ofTables("stopped") + " + " + ofTables("failing")),
+            byTable("Records read", "rps", rate(ofTables("records_total"))),
+            byTable("Records that do not fit", "rps", rate(ofTables("errors_total"))),
+            byTable("Rows", "short", ofTables("rows")),
+            byTable("Size of the data files", "bytes", ofTables("size_bytes")),
+            byTable("Data files", "short", ofTables("files")));
+
     static final List<Board> ALL = List.of(
-            new Board("cluster", "Moldau: cluster", List.of(), CLUSTER),
-            new Board("topics-and-groups", "Moldau: topics and groups",
+            new Board("cluster", "Moldau: cluster", OF_EVERY_NODE, List.of(), CLUSTER),
+            new Board("topics-and-groups", "Moldau: topics and groups", OF_EVERY_NODE,
                     List.of(new Choice("topic", "kafka_topic_partitions", "topic"),
-                            new Choice("group", "kafka_consumergroup_members", "consumergroup")), TOPICS));
+                            new Choice("group", "kafka_consumergroup_members", "consumergroup")), TOPICS),
+            new Board("tables", "Moldau: Iceberg tables", OF_EVERY_WRITER,
+                    List.of(new Choice("topic", OF_EVERY_WRITER, "topic")), TABLES));
 
     private GrafanaBoards() {}
 
@@ -103,6 +123,19 @@ final class GrafanaBoards {
 
     private static Panel by(String label, String title, String unit, String query) {
         return new Panel(title, unit, "{{" + label + "}}", "sum by (" + label + ") (" + query + ")");
+    }
+
+    private static String ofTables(String metric) {
+        return "moldau_table_" + metric + "{" + TOPIC + "}";
+    }
+
+    /// Two writers of one table report the same figures.
+    private static String perTable(String query) {
+        return "max by (table) (" + query + ")";
+    }
+
+    private static Panel byTable(String title, String unit, String query) {
+        return new Panel(title, unit, "{{table}}", perTable(query));
     }
 
     private static String rate(String counter) {
@@ -128,7 +161,7 @@ final class GrafanaBoards {
         List<String> labels = AlertRules.CLUSTER_LABELS;
         for (String each : labels) {
             List<String> before = labels.subList(0, labels.indexOf(each));
-            choices.add(variable(new Choice(each, OF_EVERY_NODE, each), before, false));
+            choices.add(variable(new Choice(each, board.ofEveryTarget, each), before, false));
         }
         for (Choice each : board.choices) choices.add(variable(each, labels, true));
         var panels = new ArrayList<String>();

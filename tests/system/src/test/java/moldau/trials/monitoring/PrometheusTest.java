@@ -51,6 +51,7 @@ class PrometheusTest {
     /// The time of the scrape that all queries are about. A later one may take more than its second, and then has no
     /// series at all.
     private String moment;
+    private Set<String> ofTheCode;
 
     @Test
     void everyQueryOfBoardsAndRulesFindsWhatANodeTells() throws Exception {
@@ -65,6 +66,7 @@ class PrometheusTest {
                     assertTrue(prometheus.isAlive(), Files.readString(home.resolve("said.txt")));
                     Thread.sleep(250);
                 }
+                ofTheCode = MetricList.ofTheCode().names();
                 boards();
                 rules();
                 namesOfKafkaExporter();
@@ -109,26 +111,33 @@ class PrometheusTest {
             for (String each : queries) {
                 String query = each.replace("$job", "moldau").replace("$topic", ".*").replace("$group", "readers")
                         .replace("$__rate_interval", "1m").replaceAll("\\$(cluster|namespace|service)", "");
-                assertFalse(values(query).isEmpty(), query);
+                assertFinds(query);
             }
             for (GrafanaBoards.Choice each : board.choices()) {
-                assertFalse(values(each.metric() + "{" + each.label() + "!=\"\"}").isEmpty(), each.toString());
+                assertFinds(each.metric() + "{" + each.label() + "!=\"\"}");
             }
         }
     }
 
-    private void rules() throws IOException, ReflectiveOperationException {
-        Set<String> ofTheCode = MetricList.ofTheCode().names();
+    /// No node reports the metrics of `moldau table run`, so a query of those has to be valid and name the code's.
+    private void assertFinds(String query) throws IOException {
+        List<String> found = values(query);
+        if (query.contains("moldau_table_")) assertTrue(ofTheCode.containsAll(names(query)), query);
+        else assertFalse(found.isEmpty(), query);
+    }
+
+    private static List<String> names(String query) {
+        return NAME.matcher(query).results().map(MatchResult::group).toList();
+    }
+
+    private void rules() throws IOException {
         String loaded = get("rules");
         assertEquals(AlertRules.ALL.stream().map(_ -> "ok").toList(), texts(loaded, "health"), loaded);
         var holding = new ArrayList<String>();
         for (AlertRules.Alert each : AlertRules.ALL) {
             // The loops of a node that shares its process with tests may be busy or not.
             if (!values(each.query()).isEmpty() && !each.name().equals("LoopsBusy")) holding.add(each.name());
-            for (String name : NAME.matcher(each.query()).results().map(MatchResult::group).toList()) {
-                // No node reports those of `moldau table run`.
-                assertTrue(name.startsWith("moldau_table_") ? ofTheCode.contains(name) : !values(name).isEmpty(), name);
-            }
+            for (String name : names(each.query())) assertFinds(name);
         }
         // These two depend on the machine's disk.
         holding.removeAll(List.of("DiskFills", "DiskSlow"));
