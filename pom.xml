@@ -111,6 +111,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <duckdb.version>2.0.1.0</duckdb.version>
     <iceberg.version>1.12.0</iceberg.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <!-- This is Apache Kafka's version: programs' RocksDBConfigSetters link to it, and a downgrade must open the stores. -->
     <rocksdb.version>10.1.3</rocksdb.version>
     <!-- 2.61 repeats a refusal of credentials after its cause is gone, which BucketCredentialsTest shows. -->
@@ -278,6 +279,22 @@
           <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId><artifactId>iceberg-aws</artifactId><version>${iceberg.version}</version>
+        <!-- Only its signer of REST requests is used. That needs iceberg-core, the jars of lib/s3, and the next two. -->
+        <exclusions>
+          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>kms</artifactId><version>${awssdk.version}</version>
+        <!-- The settings of Iceberg's signer have constants of this module, whose client is never made. -->
+        <exclusions>
+          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Iceberg's signer reads a request's body with it, and does not declare that. -->
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -252,7 +252,8 @@ launch() {
   args=($JAVA_FLAGS)
   case ${1:-} in
     sql) find_duckdb; more_jars=":$DUCKDB/*" ;;
-    table) find_duckdb; more_jars=":$DUCKDB/*:$LIB/tables/*" ;;
+    # Iceberg's library signs requests with the AWS SDK that is in lib/s3.
+    table) find_duckdb; more_jars=":$DUCKDB/*:$LIB/tables/*:$LIB/s3/*" ;;
   esac
   # The optimizing compiler pays in a node, in a service, and in the commands that may handle millions of records.
   case ${1:-} in

@@ -27,6 +27,9 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId></dependency>
+    <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-aws</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>kms</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
 

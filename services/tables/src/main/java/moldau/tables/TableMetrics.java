@@ -26,15 +26,17 @@ public final class TableMetrics {
 
     private TableMetrics() {}
 
-    public static Readings of(List<TableWriter.Health> tables) {
+    /// @param isWaiting whether a round waits for a bucket. That can take minutes, and holds up all tables.
+    public static Readings of(List<TableWriter.Health> tables, boolean isWaiting) {
         var to = new Readings();
         for (TableWriter.Health each : tables) {
             String[] tags = {"topic", each.target().topic(), "table", each.target().table()};
+            boolean isFailing = each.failure() != null || isWaiting;
             to.value(STOPPED, each.stop() != null, tags);
-            to.value(FAILING, each.failure() != null, tags);
+            to.value(FAILING, isFailing, tags);
             TableReport report = each.report();
             if (report == null) continue;
-            if (report.lag() != null && each.failure() == null) to.value(LAG, report.lag(), tags);
+            if (report.lag() != null && !isFailing) to.value(LAG, report.lag(), tags);
             if (report.rows() >= 0) to.value(ROWS, report.rows(), tags);
             if (report.files() >= 0) to.value(FILES, report.files(), tags);
             if (report.bytes() >= 0) to.value(BYTES, report.bytes(), tags);

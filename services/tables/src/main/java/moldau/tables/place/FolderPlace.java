@@ -145,6 +145,11 @@ public final class FolderPlace implements TablePlace {
     }
 
     @Override
+    public boolean isWaiting() {
+        return !root.store().retrying().isEmpty();
+    }
+
+    @Override
     public void close() {}
 
     private final class NumberedVersion extends TableVersion {

@@ -7,12 +7,6 @@ import moldau.base.objectstore.ObjectStore;
 /// @param prefix of its keys: empty, or ending with a slash
 /// @param location as Iceberg's metadata names it, without a final slash
 public record TableFolder(ObjectStore store, String prefix, String location) {
-    /// Opens the folder at a location that a catalog has given.
-    public interface Opener {
-        /// @throws IllegalArgumentException if it is neither a directory nor in S3
-        TableFolder open(String location);
-    }
-
     public TableFolder child(String name) {
         return new TableFolder(store, prefix + name + "/", location + "/" + name);
     }
@@ -29,7 +23,7 @@ public record TableFolder(ObjectStore store, String prefix, String location) {
     }
 
     /// Engines spell one location in several ways.
-    private static String plain(String location) {
+    static String plain(String location) {
         return location.replaceFirst("^file:/+", "/").replaceFirst("^s3[an]:", "s3:").replaceFirst("/+$", "");
     }
 }

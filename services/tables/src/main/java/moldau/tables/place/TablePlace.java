@@ -20,6 +20,9 @@ public interface TablePlace extends AutoCloseable {
     /// @throws IllegalArgumentException if they cannot
     void prepareForWriting();
 
+    /// Whether a call to a bucket has failed, and is being repeated. Any thread may call this.
+    boolean isWaiting();
+
     @Override
     void close();
 }

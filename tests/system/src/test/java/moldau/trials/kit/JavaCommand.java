@@ -42,8 +42,8 @@ public final class JavaCommand {
     ///
     /// @param options of its virtual machine
     public static List<String> withTables(List<String> options, String... words) {
-        return moldau("tool", options, JAR == null ? "" : ":" + duckDb() + "/*:" + JAR.resolveSibling("tables/*"),
-                words);
+        return moldau("tool", options, JAR == null ? ""
+                : ":" + duckDb() + "/*:" + JAR.resolveSibling("tables/*") + ":" + JAR.resolveSibling("s3/*"), words);
     }
 
     /// The launcher unpacks DuckDB's library once, which saves each process 70 MB of writing.

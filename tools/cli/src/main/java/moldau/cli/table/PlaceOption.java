@@ -5,10 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +16,7 @@ import moldau.base.LogDir;
 import moldau.base.Printable;
 import moldau.base.failure.Exit;
 import moldau.base.failure.Failure;
+import moldau.base.objectstore.AccessKey;
 import moldau.base.objectstore.FolderStore;
 import moldau.base.objectstore.ObjectStore;
 import moldau.base.objectstore.StoreFault;
@@ -24,15 +24,15 @@ import moldau.base.os.DurableFile;
 import moldau.base.os.OsWorld;
 import moldau.base.os.Periodic;
 import moldau.base.os.PrivateFiles;
-import moldau.broker.config.TierStoreSettings;
 import moldau.broker.logging.LogLevels;
 import moldau.cli.backup.Location;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
-import moldau.server.backup.BackupLocation;
+import moldau.tables.place.CatalogAccess;
 import moldau.tables.place.CatalogPlace;
+import moldau.tables.place.CatalogSettings;
 import moldau.tables.place.FolderPlace;
 import moldau.tables.place.TableFolder;
 import moldau.tables.place.TablePlace;
@@ -41,22 +41,28 @@ import org.apache.iceberg.exceptions.RESTException;
 
 /// Opens the place that `--to` names, with the object stores that its tables need.
 final class PlaceOption implements AutoCloseable {
-    private static final String OF_CATALOG = "catalog.";
-    private static final Pattern BUCKET = Pattern.compile("(?s)s3a?://([^/]+)/*(.*?)/*");
+    private static final Pattern BUCKET = Pattern.compile("(?s)s3[an]?://([^/]+)/*(.*?)/*");
 
     private final Terminal terminal;
     private final Arguments given;
     private final String location;
-    private final Map<String, String> storage = new HashMap<>();
-    private final Map<String, String> catalog = new HashMap<>();
-    private final Map<String, ObjectStore> buckets = new ConcurrentHashMap<>();
-    private final OsWorld world = new OsWorld(OsWorld.Options.standard().withName("table").withLoops(1));
+    private final boolean isCatalog;
+    private final boolean writes;
+    private final StoreConfig config;
+    private final OsWorld world;
+    private final PlaceBuckets buckets;
     private TablePlace place;
 
-    private PlaceOption(Terminal terminal, Arguments given) {
+    private PlaceOption(Terminal terminal, Arguments given, boolean writes) {
         this.terminal = terminal;
         this.given = given;
         this.location = given.get(TableCommand.TO, "");
+        this.isCatalog = location.matches("(?is)https?://.*");
+        this.writes = writes;
+        checkOptions();
+        this.config = readConfig();
+        this.world = new OsWorld(OsWorld.Options.standard().withName("table").withLoops(1));
+        this.buckets = new PlaceBuckets(world, config, terminal.environment());
     }
 
     /// Runs `work` on the place, and explains what has failed there.
@@ -65,8 +71,9 @@ final class PlaceOption implements AutoCloseable {
     static int use(Terminal terminal, Arguments given, boolean writes, ToIntFunction<TablePlace> work) {
         // Iceberg's library logs each commit, and each failure that it also throws.
         LogLevels.ofProcess().silence();
-        try (var option = new PlaceOption(terminal, given); Periodic _ = option.reportOutages()) {
-            return work.applyAsInt(option.open(writes));
+        try (var option = new PlaceOption(terminal, given, writes);
+                Periodic _ = Location.reportOutages(terminal, option.buckets::outage)) {
+            return work.applyAsInt(option.open());
         } catch (TableStop stop) {
             throw stopped(null, stop);
         } catch (StoreFault | BackupFailure | RESTException | UncheckedIOException e) {
@@ -74,12 +81,10 @@ final class PlaceOption implements AutoCloseable {
         }
     }
 
-    private TablePlace open(boolean writes) {
-        boolean isCatalog = location.matches("(?is)https?://.*");
-        readSettings(isCatalog);
+    private TablePlace open() {
         try {
-            place = !isCatalog ? new FolderPlace(folder(location, writes)) : new CatalogPlace(location,
-                    given.get(TableCommand.NAMESPACE, "kafka"), catalog, each -> catalogFolder(each, writes));
+            place = isCatalog ? new CatalogPlace(given.get(TableCommand.NAMESPACE, "kafka"), new ToCatalog())
+                    : new FolderPlace(folder(location, writes));
             if (writes) place.prepareForWriting();
             return place;
         } catch (Failure e) {
@@ -89,42 +94,76 @@ final class PlaceOption implements AutoCloseable {
         }
     }
 
-    private void readSettings(boolean isCatalog) {
+    private void checkOptions() {
         if (!isCatalog && given.has(TableCommand.NAMESPACE)) {
             throw given.grammar().misused(TableCommand.NAMESPACE + " needs a catalog's URL in " + TableCommand.TO);
         }
         if (isCatalog && location.matches("(?s)\\w+://[^/]*@.*")) {
             throw given.grammar().misused("a catalog's credentials go into the file of " + TableCommand.STORE_CONFIG);
         }
-        if (!given.has(TableCommand.STORE_CONFIG)) return;
-        SettingsFile.read(given.get(TableCommand.STORE_CONFIG, "")).forEach((key, value) -> {
-            if (isCatalog && key.startsWith(OF_CATALOG)) catalog.put(key.substring(OF_CATALOG.length()), value);
-            else if (key.startsWith("storage.") && TierStoreSettings.STORE.has(key)) storage.put(key, value);
-            else throw Failure.usage("this place has no setting '" + Printable.escape(key) + "'");
-        });
     }
 
-    private TableFolder catalogFolder(String at, boolean writes) {
-        if (writes && isDirectory(at)) {
-            try {
-                DurableFile.PRIVATE.createDirectories(directory(at));
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot create the directory " + at, e);
-            }
+    private StoreConfig readConfig() {
+        Map<String, String> file = given.has(TableCommand.STORE_CONFIG)
+                ? SettingsFile.read(given.get(TableCommand.STORE_CONFIG, "")) : Map.of();
+        try {
+            return new StoreConfig(file, terminal.environment(), isCatalog ? location : null);
+        } catch (IllegalArgumentException e) {
+            throw unusable(given, e);
         }
-        TableFolder found = folder(at, false);
-        return new TableFolder(found.store(), found.prefix(), at.replaceFirst("/+$", ""));
+    }
+
+    private final class ToCatalog implements CatalogAccess {
+        /// Another program may have put a new token into the file. A pipe can be read only once.
+        @Override
+        public CatalogSettings settings() {
+            boolean isFile = Files.isRegularFile(Path.of(given.get(TableCommand.STORE_CONFIG, "")));
+            return (isFile ? readConfig() : config).catalog();
+        }
+
+        @Override
+        public AccessKey ownKey() {
+            return buckets.ownKey();
+        }
+
+        @Override
+        public TableFolder open(String at) {
+            if (writes && isDirectory(at)) {
+                try {
+                    DurableFile.PRIVATE.createDirectories(directory(at));
+                } catch (IOException e) {
+                    throw new UncheckedIOException("cannot create the directory " + at, e);
+                }
+            }
+            return spelled(at, folder(at, false));
+        }
+
+        @Override
+        public TableFolder open(String at, Map<String, String> ofCatalog, AccessKey.Lender keys) {
+            return spelled(at, inBucket(at, name -> buckets.withLentKeys(name, ofCatalog, keys)));
+        }
+
+        /// The names of new files begin as the catalog spells the table's location.
+        private static TableFolder spelled(String at, TableFolder found) {
+            return new TableFolder(found.store(), found.prefix(), at.replaceFirst("/+$", ""));
+        }
+
+        @Override
+        public boolean isWaiting() {
+            return buckets.outage().isPresent();
+        }
+    }
+
+    private static TableFolder inBucket(String at, Function<String, ObjectStore> stores) {
+        Matcher bucket = BUCKET.matcher(at);
+        if (!bucket.matches()) throw new IllegalArgumentException("'" + at + "' names no bucket");
+        String path = bucket.group(2);
+        return new TableFolder(stores.apply(bucket.group(1)), path.isEmpty() ? "" : path + "/",
+                "s3://" + bucket.group(1) + (path.isEmpty() ? "" : "/" + path));
     }
 
     private TableFolder folder(String at, boolean creates) {
-        Matcher bucket = BUCKET.matcher(at);
-        if (bucket.matches()) {
-            String path = bucket.group(2);
-            ObjectStore store = buckets.computeIfAbsent(bucket.group(1),
-                    name -> BackupLocation.bucket(world, name, storage, terminal.environment()));
-            return new TableFolder(store, path.isEmpty() ? "" : path + "/",
-                    "s3://" + bucket.group(1) + (path.isEmpty() ? "" : "/" + path));
-        }
+        if (BUCKET.matcher(at).matches()) return inBucket(at, buckets::withOwnKeys);
         if (!isDirectory(at)) throw new IllegalArgumentException("'" + at + "' is neither a directory nor in S3");
         try {
             // The parent may be a mount, and files must not land on the disk below it.
@@ -155,11 +194,6 @@ final class PlaceOption implements AutoCloseable {
         return Path.of(at.replaceFirst("^file:/+", "/")).toAbsolutePath();
     }
 
-    private Periodic reportOutages() {
-        return Location.reportOutages(terminal, () -> buckets.values().stream()
-                .flatMap(each -> each.retrying().values().stream()).findFirst());
-    }
-
     private static Failure unusable(Arguments given, Throwable cause) {
         return Failure.of(Exit.FAILED, "M-2271 TABLE_FAILED",
                 "cannot use " + Printable.escape(given.get(TableCommand.TO, "")) + ": " + reason(cause));
@@ -186,9 +220,8 @@ final class PlaceOption implements AutoCloseable {
 
     @Override
     public void close() {
-        try (world) {
+        try (world; buckets) {
             if (place != null) place.close();
-            buckets.values().forEach(ObjectStore::close);
         }
     }
 }

@@ -37,7 +37,7 @@ final class TableRun {
                     var parts = new TableWriter.Parts(new TableCluster(cluster.admin(), cluster.settings()), registry,
                             place, work, settings, stopping::isAsked);
                     var writer = new TableWriter(() -> topics.targets(cluster.admin()), parts, new TableLog(terminal));
-                    try (HttpListener _ = WriterMetrics.serve(terminal, given, cluster, writer)) {
+                    try (HttpListener _ = WriterMetrics.serve(terminal, given, cluster, writer, place)) {
                         return run(terminal, given, writer, stopping);
                     }
                 } catch (IOException e) {

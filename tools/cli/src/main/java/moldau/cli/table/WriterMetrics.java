@@ -21,6 +21,7 @@ import moldau.http.HttpListener;
 import moldau.http.Routes;
 import moldau.tables.TableMetrics;
 import moldau.tables.TableWriter;
+import moldau.tables.place.TablePlace;
 
 /// `moldau table run --metrics`. The metrics name topics, so a writer that logs in to its cluster asks for a token.
 final class WriterMetrics {
@@ -30,7 +31,8 @@ final class WriterMetrics {
     private WriterMetrics() {}
 
     /// Returns null if no metrics are wanted.
-    static HttpListener serve(Terminal terminal, Arguments given, ClusterClients cluster, TableWriter writer) {
+    static HttpListener serve(
+            Terminal terminal, Arguments given, ClusterClients cluster, TableWriter writer, TablePlace place) {
         given.require(TOKEN_FILE, "--metrics");
         if (!given.has("--metrics")) return null;
         Endpoint at = address(given);
@@ -38,8 +40,8 @@ final class WriterMetrics {
                 ? token(terminal, given) : null;
         Answerer metrics = call -> {
             if (token != null && !token.matches(call.bearerToken())) throw call.withoutToken("the writer's token file");
-            call.send(200, Exposition.CONTENT_TYPE, Exposition.text(TableMetrics.of(writer.health()), new Recent(), 0)
-                    .getBytes(StandardCharsets.UTF_8));
+            String text = Exposition.text(TableMetrics.of(writer.health(), place.isWaiting()), new Recent(), 0);
+            call.send(200, Exposition.CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
         };
         // On a network, callers use names that this process cannot know, so only loopback has a check of the host.
         Routes routes = at.isLoopback() ? new Routes().get("/metrics", metrics)
