@@ -155,6 +155,7 @@ updates() {
   local topic
   for topic in small large; do
     fill "$topic"
+    : > writer.out
     "$moldau" table run "$topic" --to lake --mode latest --interval 2s > writer.out 2>&1 &
     writer=$!
     await has_read "${records[$topic]}"
