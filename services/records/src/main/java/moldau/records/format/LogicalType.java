@@ -68,6 +68,8 @@ public enum LogicalType {
     /// The date `infinity` overflows in Debezium, in one way in a change and in others in a snapshot.
     private static final List<Long> INFINITE_DAYS = List.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
+    /// PostgreSQL's last day. Debezium 3.7 sends a later one for `infinity`.
+    private static final long DAYS_MAX = 2_145_042_905;
     /// Only the date `-infinity` overflows to fewer days.
     private static final long DAYS_MIN = -100_000_000;
     /// JSON's parsers refuse much longer numbers.
@@ -148,8 +150,12 @@ public enum LogicalType {
             if (kind == Kind.DECIMAL) return value instanceof Number ? new BigDecimal(value.toString()) : null;
             if (!isCount()) return null;
             long count = value instanceof Long whole ? whole : Long.parseLong(String.valueOf(value));
-            if (kind == Kind.DATE && INFINITE_DAYS.contains(count)) return Instant.ofEpochMilli(INFINITE_COUNT);
-            if (kind == Kind.TIMESTAMP && Math.abs(count) >= INFINITE_COUNT) return Instant.ofEpochMilli(count);
+            if (kind == Kind.DATE && (count > DAYS_MAX || INFINITE_DAYS.contains(count))) {
+                return Instant.ofEpochMilli(INFINITE_COUNT);
+            }
+            if (kind == Kind.TIMESTAMP && (count >= INFINITE_COUNT || count <= -INFINITE_COUNT)) {
+                return Instant.ofEpochMilli(count);
+            }
             Duration time = Duration.ofNanos(unitNanos).multipliedBy(count);
             return kind == Kind.DATE || kind == Kind.TIMESTAMP ? Instant.EPOCH.plus(time) : time;
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException | IOException

@@ -60,6 +60,9 @@ class MeaningTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'type':'int','connect.name':'io.debezium.time.Date'} | 20485 | '2026-02-01' |
             {'type':'int','connect.name':'io.debezium.time.Date'} | -2147472692 | 'infinity' | -2147472692
+            {'type':'int','connect.name':'io.debezium.time.Date'} | 2146033979 | 'infinity' | 2146033979
+            {'type':'long','connect.name':'io.debezium.time.MicroTimestamp'} | -9223372036854775808 | '-infinity' \
+            | -9223372036854775808
             {'type':'long','connect.name':'io.debezium.time.NanoTimestamp'} | -1 | '1969-12-31T23:59:59.999999999' |
             {'type':'long','connect.name':'io.debezium.time.MicroTime'} | 86400000000 | '24:00:00' |
             {'type':'long','connect.name':'io.debezium.time.MicroTime'} | -500000 | '-00:00:00.5' |
