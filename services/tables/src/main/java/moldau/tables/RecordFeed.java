@@ -22,6 +22,12 @@ interface RecordFeed {
         ///
         /// @return false to end the round before them
         boolean passHole();
+
+        /// Whether the records of different partitions must come in their [SendingOrder].
+        boolean needsOrder();
+
+        /// The position of a record's change in its database's log; negative if it has none.
+        long lsnOf(Received record);
     }
 
     /// Reads up to the topic's ends, or a little further, and returns the offsets that have moved. It is called once.

@@ -2,6 +2,7 @@ package moldau.tables;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import moldau.tables.columns.RecordColumns;
 import moldau.tables.columns.TableColumns;
@@ -18,6 +19,7 @@ import moldau.tables.round.TableProgress;
 import moldau.tables.rows.TableChange.Reshaping;
 import moldau.tables.source.ChangeMark;
 import moldau.tables.source.SourceTable;
+import org.apache.iceberg.types.Types.NestedField;
 
 /// Drafts the commits that change the rows which a table already has.
 record TableChanges(TableVersion version, RoundFiles round) {
@@ -26,10 +28,19 @@ record TableChanges(TableVersion version, RoundFiles round) {
             throws SQLException, IOException {
         TableDraft draft = new TableDraft(version).with(reshaping.columns().renumbered(reshaping.retyped()))
                 .with(reshaping.source().properties());
-        if (!reshaping.changesRows()) return draft.with(progress).unchanged();
+        List<StoredFile> changed = changedBy(reshaping);
+        if (changed.isEmpty()) return draft.with(progress).unchanged();
         var files = new ReshapedFiles(TableColumns.of(version.metadata()), reshaping);
-        FileChange change = files.rewrite(round, version.contents().files(), draft.drafted(), isStopping);
+        FileChange change = files.rewrite(round, changed, draft.drafted(), isStopping);
         return change == null ? null : draft.with(progress.withErrors(files.errors())).changing(change);
+    }
+
+    /// A column that is only dropped or renamed changes no cell, but a row's rest may have a part of it.
+    private List<StoredFile> changedBy(Reshaping reshaping) {
+        if (reshaping.changesRows()) return version.contents().files();
+        NestedField rest = version.metadata().schema().findField(RecordColumns.REST);
+        return rest == null || reshaping.moves().gone().isEmpty() ? List.of()
+                : version.contents().files().stream().filter(each -> each.mayHaveValues(rest.fieldId())).toList();
     }
 
     /// @param source the table in the database, as the truncation's record has shown it

@@ -171,6 +171,17 @@ final class TableRead implements RecordFeed.Taker {
         return false;
     }
 
+    /// Only its first rows tell whether a table is the copy of a database's.
+    @Override
+    public boolean needsOrder() {
+        return record.mode() == TableMode.LATEST && (rows.isCopy() || record.last().rows() == 0);
+    }
+
+    @Override
+    public long lsnOf(Received next) {
+        return rows.lsnOf(next);
+    }
+
     @Override
     public boolean isFull() {
         return change != null || file.bytes() >= around.settings.roundBytes()

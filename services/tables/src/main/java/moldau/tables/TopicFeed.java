@@ -155,7 +155,8 @@ final class TopicFeed implements RecordFeed, AutoCloseable {
     public Map<Integer, Next> read(TableProgress progress, TopicState state, Taker taker) throws IOException {
         var offsets = new ReadOffsets(progress, state);
         if (consumer != null) {
-            read(offsets, state, taker);
+            if (consumer.assignment().size() > 1 && taker.needsOrder()) readInOrder(offsets, state, taker);
+            else read(offsets, state, taker);
             waitingFor = consumer.waitingFor();
         }
         close();
@@ -173,17 +174,58 @@ final class TopicFeed implements RecordFeed, AutoCloseable {
                 offsets.took(each);
             }
             for (TopicPartition each : List.copyOf(open)) {
-                OffsetAndMetadata next = consumer.next(each);
-                if (next == null) continue;
-                if (next.offset() > offsets.next(each.partition())) {
-                    if (!taker.passHole()) return;
-                    offsets.passed(each.partition(), next.offset(), next.leaderEpoch().orElse(-1));
-                }
-                if (next.offset() < state.partitions().get(each.partition()).end()) continue;
+                if (!passHole(each, offsets, taker)) return;
+                if (!hasEnded(each.partition(), offsets, state)) continue;
                 consumer.pause(List.of(each));
                 open.remove(each);
             }
         }
+    }
+
+    /// Fetches only for the partitions of which no record waits. None is read beyond its end, because it would get
+    /// ahead of the others.
+    private void readInOrder(ReadOffsets offsets, TopicState state, Taker taker) throws IOException {
+        var order = new SendingOrder(taker::lsnOf);
+        var open = new HashSet<>(consumer.assignment());
+        while (!open.isEmpty() && !taker.isFull()) {
+            List<TopicPartition> empty = open.stream().filter(each -> !order.has(each.partition())).toList();
+            if (empty.isEmpty()) {
+                if (!takeWhileAllWait(order, offsets, state, taker)) return;
+            } else {
+                consumer.pause(consumer.assignment().stream().filter(each -> !empty.contains(each)).toList());
+                consumer.resume(empty);
+                consumer.poll(POLL).forEach(order::add);
+            }
+            for (TopicPartition each : empty) {
+                if (!order.has(each.partition()) && !passHole(each, offsets, taker)) return;
+            }
+            open.removeIf(each -> hasEnded(each.partition(), offsets, state));
+        }
+    }
+
+    /// Returns false if the round is to end.
+    private static boolean takeWhileAllWait(SendingOrder order, ReadOffsets offsets, TopicState state, Taker taker)
+            throws IOException {
+        while (true) {
+            Received next = order.next();
+            if (!taker.take(next, next.offset() != offsets.next(next.partition()))) return false;
+            offsets.took(next);
+            if (hasEnded(next.partition(), offsets, state)) order.forget(next.partition());
+            if (!order.has(next.partition())) return true;
+        }
+    }
+
+    /// Goes on to where the consumer is, once all of its records are taken. Returns false if the round is to end first.
+    private boolean passHole(TopicPartition partition, ReadOffsets offsets, Taker taker) {
+        OffsetAndMetadata next = consumer.next(partition);
+        if (next == null || next.offset() <= offsets.next(partition.partition())) return true;
+        if (!taker.passHole()) return false;
+        offsets.passed(partition.partition(), next.offset(), next.leaderEpoch().orElse(-1));
+        return true;
+    }
+
+    private static boolean hasEnded(int partition, ReadOffsets offsets, TopicState state) {
+        return offsets.next(partition) >= state.partitions().get(partition).end();
     }
 
     @Override

@@ -50,6 +50,7 @@ import moldau.tables.round.TableRecord;
 import moldau.tables.round.TableStop;
 import moldau.tables.round.TopicState;
 import moldau.tables.rows.RecordFormat;
+import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.DataFile;
@@ -152,6 +153,12 @@ final class LocalTable implements AutoCloseable {
     Received record(int partition, long timestampMs, byte[] key, byte[] value) {
         partitions = Math.max(partitions, partition + 1);
         return new Received(NAME, partition, offset++, timestampMs, false, key, value, List.of(), 0);
+    }
+
+    static Received withHeaders(Received record, Map<String, String> headers) {
+        return new Received(NAME, record.partition(), record.offset(), record.timestampMs(), false, record.key(),
+                record.value(), headers.entrySet().stream()
+                        .map(each -> Header.of(each.getKey(), utf8(each.getValue()))).toList(), 0);
     }
 
     TableVersion load() {

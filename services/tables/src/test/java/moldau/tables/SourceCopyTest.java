@@ -7,10 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.types.Conversions;
+import org.apache.iceberg.types.Types.NestedField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +52,8 @@ class SourceCopyTest {
                 {'schema':{'type':'struct','fields':[{'type':'struct','optional':true,'field':'before','fields':[%s]},
                  {'type':'struct','optional':true,'field':'after','fields':[%<s]},{'type':'string','field':'op'},
                  {'type':'struct','field':'source','fields':[{'type':'int64','field':'lsn'}]}]},
-                 'payload':{'before':%s,'after':%s,'op':'%s','source':{'table':'%s','ts_ms':1,'lsn':%d}}}"""
+                 'payload':{'before':%s,'after':%s,'op':'%s',
+                  'source':{'name':'shop','schema':'public','table':'%s','ts_ms':1,'lsn':%d}}}"""
                 .formatted(String.join(",", fields), before, after, operation, origin, ++lsn));
     }
 
@@ -190,6 +196,90 @@ class SourceCopyTest {
 
         assertEquals(List.of("9999-12-31 23:59:59.999999+00 | {\"until\":\"infinity\"} | null",
                 "0001-01-01 00:00:00+00 | {\"until\":\"-infinity\"} | null"), table.rows("until, _rest, _error"));
+    }
+
+    @Test
+    void anInfiniteTimeFollowsItsColumn() throws Exception {
+        String day = "{'type':'int32','optional':true,'name':'io.debezium.time.Date','field':'day'}";
+        String until = "{'type':'int64','optional':true,'name':'io.debezium.time.MicroTimestamp','field':'until'}";
+        put(1, row("{'id':1,'day':-2147472692}", ID, day, NAME));
+
+        put(2, row("{'id':2}", ID, day.replace("'day'", "'until'"), NAME));
+        put(2, row("{'id':2}", ID, until, NAME));
+        assertEquals("9999-12-31 23:59:59.999999 | {\"until\":\"infinity\"}", table.rows("until, _rest").getFirst());
+
+        put(2, row("{'id':2}", ID, NAME));
+        assertEquals(List.of("null", "null"), table.rows("_rest"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'type':'double' | 2.5 | 'type':'int64' | 2
+            'type':'double' | -0.125 | CENTS | -0.13
+            CENTS | 'BOI=' | 'type':'int64' | 13
+            'type':'boolean' | true | 'type':'int32' | 1
+            'type':'string' | '17' | 'type':'int32' | 17
+            """)
+    void aLateValueIsCastAsTheStoredOnesWere(String from, String value, String to, String cell) throws Exception {
+        String cents = "'type':'bytes','name':'org.apache.kafka.connect.data.Decimal','parameters':{'scale':'2'}";
+        String field = "{%s,'optional':true,'field':'v'}";
+        put(1, row("{'id':1,'v':" + value + "}", ID, field.formatted(from.replace("CENTS", cents))));
+        byte[] late = row("{'id':2,'v':" + value + "}", ID, field.formatted(from.replace("CENTS", cents)));
+        put(3, row("{'id':3}", ID, field.formatted(to.replace("CENTS", cents))));
+
+        put(2, late);
+
+        assertEquals(List.of(cell + " | null", "null | null", cell + " | null"), table.rows("v, _error"));
+    }
+
+    @Test
+    void aDecimalHasBounds() throws Exception {
+        String total = "{'type':'bytes','name':'org.apache.kafka.connect.data.Decimal','parameters':{'scale':'2'},"
+                + "'field':'total'}";
+        table.add(table.record("1", row("{'id':1,'total':'BOI='}", ID, total)),
+                table.record("2", row("{'id':2,'total':'/w=='}", ID, total)));
+
+        NestedField column = table.load().metadata().schema().findField("total");
+        DataFile file = table.files().getFirst().data();
+
+        assertEquals(List.of("-0.01", "12.50"), Stream.of(file.lowerBounds(), file.upperBounds())
+                .map(each -> Conversions.<Object>fromByteBuffer(column.type(), each.get(column.fieldId())).toString())
+                .toList());
+    }
+
+    private Received flattened(long madeAt, String row, String... fields) {
+        String value = "{'schema':{'type':'struct','name':'shop.public.customers.Value','fields':[%s]},'payload':%s}";
+        Received record = table.record(row.substring(0, 7), utf8(value.formatted(String.join(",", fields), row)));
+        return LocalTable.withHeaders(record, Map.of("__op", "u", "__source_ts_ms", "1", "__source_lsn", "" + madeAt));
+    }
+
+    @Test
+    void aFlattenedRowThatIsSentAgainChangesNoColumn() throws Exception {
+        table.add(flattened(1, "{'id':1}", ID), flattened(2, "{'id':2,'name':'Bob'}", ID, NAME));
+
+        table.add(flattened(1, "{'id':1}", ID));
+
+        assertEquals(List.of("2 | Bob", "1 | null"), table.rows("id, name"));
+    }
+
+    @Test
+    void aFlattenedRowWhosePayloadIsNullIsDeleted() throws Exception {
+        String value = "{'schema':{'type':'struct','optional':true,'name':'shop.Value','fields':[%s]},'payload':%s}";
+        put(1, utf8(value.formatted(ID, "{'id':1}")));
+        put(2, utf8(value.formatted(ID, "{'id':2}")));
+
+        put(1, utf8(value.formatted(ID, "null")));
+
+        assertEquals(List.of("2"), table.rows("id"));
+    }
+
+    @Test
+    void aTruncationInItsEnvelopeRemovesFlattenedRows() throws Exception {
+        table.add(flattened(0, "{'id':1}", ID));
+
+        table.add(table.record(null, change("t", null, null, ID)), flattened(2, "{'id':2}", ID));
+
+        assertEquals(List.of("2"), table.rows("id"));
     }
 
     @Test

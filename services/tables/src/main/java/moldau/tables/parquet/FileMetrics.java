@@ -3,11 +3,13 @@ package moldau.tables.parquet;
 import static moldau.tables.parquet.RoundDatabase.name;
 import static moldau.tables.parquet.RoundDatabase.rowsOf;
 
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import moldau.tables.columns.RecordColumns;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.Schema;
@@ -16,8 +18,8 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 import org.apache.iceberg.util.UnicodeUtil;
 
-/// Finds what a manifest says about a new data file. Readers skip files by the bounds of their times, integers and
-/// sorted keys. With the count of `_error`, they find the rows with errors as quickly.
+/// Finds what a manifest says about a new data file. Readers skip files by the bounds of their times, integers,
+/// decimals and sorted keys. With the count of `_error`, they find the rows with errors as quickly.
 final class FileMetrics {
     private static final int BOUNDED_COLUMNS_MAX = 100;
     private static final int KEY_CHARS_MAX = 64;
@@ -25,11 +27,14 @@ final class FileMetrics {
     private FileMetrics() {}
 
     static Metrics of(RoundDatabase database, Path file, Schema schema, boolean isSorted) throws SQLException {
-        List<NestedField> columns = schema.columns().reversed().stream()
-                .filter(each -> bounded(each, isSorted) != null || each.name().equals(RecordColumns.ERROR))
-                .limit(BOUNDED_COLUMNS_MAX).toList();
+        // polars takes a decimal's missing bounds for zero, and would skip files that have matching rows.
+        List<NestedField> columns = Stream.concat(schema.columns().stream().filter(FileMetrics::isDecimal),
+                schema.columns().reversed().stream().filter(each -> !isDecimal(each))
+                        .filter(each -> bounded(each, isSorted) != null || each.name().equals(RecordColumns.ERROR))
+                        .limit(BOUNDED_COLUMNS_MAX)).toList();
         String figures = ColumnSql.joined(Types.StructType.of(columns),
-                each -> "count(%s), min(%s), max(%2$s)".formatted(name(each.name()), bounded(each, isSorted)));
+                each -> "count(%s), min(%s)::varchar, max(%2$s)::varchar"
+                        .formatted(name(each.name()), bounded(each, isSorted)));
         String[] found = database.query("select count(*), " + figures + " from " + rowsOf(List.of(file))).getFirst();
         long rows = Long.parseLong(found[0]);
         var values = new HashMap<Integer, Long>();
@@ -49,7 +54,12 @@ final class FileMetrics {
 
     /// What the bounds are taken of; null if the column gets none.
     private static String bounded(NestedField column, boolean isSorted) {
-        return isSorted && column.name().equals(RecordColumns.KEY) ? name(column.name()) : ColumnSql.count(column);
+        return isDecimal(column) || isSorted && column.name().equals(RecordColumns.KEY) ? name(column.name())
+                : ColumnSql.count(column);
+    }
+
+    private static boolean isDecimal(NestedField column) {
+        return column.type() instanceof Types.DecimalType;
     }
 
     /// Returns null if there is none.
@@ -59,6 +69,7 @@ final class FileMetrics {
             case STRING -> isUpper ? UnicodeUtil.truncateStringMax(found, KEY_CHARS_MAX)
                     : UnicodeUtil.truncateStringMin(found, KEY_CHARS_MAX);
             case INTEGER, DATE -> Integer.valueOf(found);
+            case DECIMAL -> new BigDecimal(found);
             default -> Long.valueOf(found);
         });
     }

@@ -102,7 +102,7 @@ public final class LastRows {
                 from (select %s as key, %s as part, max(%s) as number, arg_max_null(%s, %3$s) as time,
                           arg_max(%s is not null, %3$s) as deletes, arg_max(%s is not null, %3$s) as keeps_value
                       from %s where %1$s is not null group by all)
-                qualify row_number() over (partition by key order by time desc nulls last, part desc) = 1"""
+                qualify row_number() over (partition by key order by time desc nulls last, number desc) = 1"""
                 .formatted(KEY, RecordColumns.PARTITION, NUMBER, RecordColumns.TIMESTAMP, DELETES,
                         name(RowFile.UNCHANGED), changes));
     }

@@ -8,19 +8,27 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import moldau.tables.columns.InfiniteTimes;
 import moldau.tables.columns.RecordColumns;
 import moldau.tables.columns.TableColumns;
 import moldau.tables.round.FileChange;
 import moldau.tables.round.StoredFile;
 import moldau.tables.rows.TableChange.Reshaping;
+import moldau.tables.source.FieldMoves;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
-/// Writes all rows of a table again, with converted cells and with the values of new columns. A cell that cannot be
+/// Writes the rows of a table again, with converted cells and with the values of new columns. A cell that cannot be
 /// converted goes into the row's rest, and gives the row an error.
 public final class ReshapedFiles {
+    private static final String LAST_MICROS = Long.toString(
+            InfiniteTimes.LAST.getEpochSecond() * 1_000_000 + InfiniteTimes.LAST.getNano() / 1_000);
+
     private final Reshaping reshaping;
     private final Schema before;
     private final CellConversion conversion;
@@ -63,7 +71,21 @@ public final class ReshapedFiles {
         if (column.name().equals(RecordColumns.ERROR)) return error();
         if (column.name().equals(RecordColumns.REST)) return rest();
         String fill = reshaping.added().get(column.fieldId());
-        return fill != null ? ColumnSql.constant(fill, column.type()) : converted(column);
+        if (fill != null) return ColumnSql.constant(fill, column.type());
+        boolean wasDate = before.findType(column.fieldId()) instanceof Types.DateType;
+        if (!wasDate || !(column.type() instanceof Types.TimestampType)) return converted(column);
+        // The last day stood for infinity, and now its last moment does.
+        return "if(%s = '\"infinity\"', %s, %s)".formatted(partOfRest(reshaping.moves().earlierName(fieldOf(column))),
+                ColumnSql.constant(LAST_MICROS, column.type()), converted(column));
+    }
+
+    private String fieldOf(NestedField column) {
+        return reshaping.source().fieldOf(column.name());
+    }
+
+    private static String partOfRest(String field) {
+        return "json_extract(%s, %s)".formatted(RecordColumns.REST,
+                literal("/" + field.replace("~", "~0").replace("/", "~1")));
     }
 
     private String converted(NestedField column) {
@@ -90,12 +112,26 @@ public final class ReshapedFiles {
         for (NestedField each : retyped()) {
             NestedField origin = before.findField(each.fieldId());
             failures.add(fails(each));
-            patches.add("if(%s, json_object(%s, %s), '{}')".formatted(fails(each), literal(each.name()),
+            patches.add("if(%s, json_object(%s, %s), '{}')".formatted(fails(each), literal(fieldOf(each)),
                     CellConversion.json(name(origin.name()), origin.type(), 0)));
         }
-        String rest = RecordColumns.REST;
+        String rest = movedRest();
         return patches.isEmpty() ? rest : "if(%s, cast(json_merge_patch(coalesce(%s, '{}'), %s) as varchar), %2$s)"
                 .formatted(String.join(" or ", failures), rest, String.join(", ", patches));
+    }
+
+    /// The rest without the parts of dropped columns, and with the later names of renamed ones. In a patch, null
+    /// removes a part.
+    private String movedRest() {
+        FieldMoves moves = reshaping.moves();
+        if (moves.gone().isEmpty()) return RecordColumns.REST;
+        var parts = new TreeMap<String, String>();
+        moves.gone().forEach(each -> parts.put(each, "null"));
+        moves.renamed().forEach((later, earlier) -> parts.put(later, partOfRest(earlier)));
+        String patch = parts.entrySet().stream().map(each -> literal(each.getKey()) + ", " + each.getValue())
+                .collect(Collectors.joining(", ", "json_object(", ")"));
+        return "if(%s is null, null, nullif(cast(json_merge_patch(%<s, %s) as varchar), '{}'))"
+                .formatted(RecordColumns.REST, patch);
     }
 
     private List<NestedField> retyped() {

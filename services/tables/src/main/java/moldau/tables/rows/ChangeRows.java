@@ -39,20 +39,21 @@ final class ChangeRows {
                     + " truncated, at offset " + record.offset() + " of partition " + record.partition());
         }
         if (DebeziumEnvelope.DELETE.equals(operation)) return write(null, null, mark);
-        if (mark.lsn() != ChangeMark.UNKNOWN) rows.begin(RecordColumns.LSN).number(mark.lsn());
         return write(ValueLayout.object(change.get(DebeziumEnvelope.ROW), DebeziumEnvelope.ROW),
                 change.get(DebeziumEnvelope.BEFORE) instanceof Map<?, ?> before ? before : null, mark);
     }
 
+    /// @param value null for a deletion, which `JsonConverter` spells as JSON and not as a tombstone
     TableChange writeFlattened(Object value, Received record) {
-        if (value == null) return null;
-        Map<?, ?> row = ValueLayout.object(value, "the value");
-        return write(DebeziumEnvelope.isDeleted(row) ? null : row, null, DebeziumEnvelope.markOf(null, record));
+        Map<?, ?> row = value == null ? null : ValueLayout.object(value, "the value");
+        boolean isDeleted = row == null || DebeziumEnvelope.isDeleted(row);
+        return write(isDeleted ? null : row, null, DebeziumEnvelope.markOf(record));
     }
 
     private TableChange write(Map<?, ?> row, Map<?, ?> before, ChangeMark mark) {
         boolean isGone = row == null || rows.source.hasTruncated(mark);
         if (isGone) rows.writeDeletion();
+        else if (mark.lsn() != ChangeMark.UNKNOWN) rows.begin(RecordColumns.LSN).number(mark.lsn());
         return writer.write(isGone ? null : row, before, mark);
     }
 }

@@ -29,6 +29,7 @@ import moldau.tables.columns.TableColumns;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableRecord;
 import moldau.tables.round.TableStop;
+import moldau.tables.source.ChangeMark;
 import moldau.tables.source.DebeziumEnvelope;
 import moldau.tables.source.SourceTable;
 import moldau.wire.batch.Header;
@@ -101,6 +102,26 @@ public final class RecordRows {
     /// The ids of the columns that keep their earlier value in some row.
     public SortedSet<Integer> unchangedIds() {
         return rows.unchangedIds;
+    }
+
+    /// Whether a record has shown that the table is the copy of a database's.
+    public boolean isCopy() {
+        return rows.source.origin() != null;
+    }
+
+    /// As in [ChangeMark#lsn]. It is unknown for a record that cannot be read, which [#add] then reports.
+    public long lsnOf(Received record) {
+        if (record.value() == null || !isCopy() && fittingValues > 0) return ChangeMark.UNKNOWN;
+        long inHeader = DebeziumEnvelope.markOf(record).lsn();
+        if (inHeader != ChangeMark.UNKNOWN) return inHeader;
+        try {
+            TypedValue value = decoder.bySchema(record) instanceof TypedValue typed ? typed
+                    : decoder.byEmbeddedSchema(ByteBuffer.wrap(record.value()));
+            return value != null && value.treeWithBranches() instanceof Map<?, ?> change
+                    ? DebeziumEnvelope.markOf(change, record).lsn() : ChangeMark.UNKNOWN;
+        } catch (IllegalArgumentException | RegistryError _) {
+            return ChangeMark.UNKNOWN;
+        }
     }
 
     /// Returns null if the record has become a row. It writes nothing if it returns a change, or throws.

@@ -3,10 +3,10 @@ package moldau.tables.rows;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import moldau.records.format.TimeValue;
 import moldau.records.format.ValueType;
 import moldau.records.format.ValueType.Simple;
+import moldau.tables.columns.InfiniteTimes;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
@@ -15,10 +15,6 @@ final class ScalarCells {
     private static final long MICROS = 1_000_000;
     /// About 290,000 years, which is a little less than 64 bits of microseconds hold.
     static final long SECONDS_MAX = 9_150_000_000_000L;
-    /// These stand for PostgreSQL's `-infinity` and `infinity`, so that comparisons come out as they do there. Python
-    /// and several engines know no other years.
-    private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
-    private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
 
     /// The class of the values that are of their declared type, and that type in words.
     private record Expected(Class<?> held, String words) {}
@@ -126,8 +122,8 @@ final class ScalarCells {
     private static Cell dated(boolean isDate, Expected expected, String path) {
         return (value, out) -> {
             var given = (TimeValue) value;
-            TimeValue time =
-                    given.isInfinite() ? TimeValue.of(given.kind(), given.seconds() > 0 ? LAST : FIRST) : given;
+            TimeValue time = !given.isInfinite() ? given
+                    : TimeValue.of(given.kind(), given.seconds() > 0 ? InfiniteTimes.LAST : InfiniteTimes.FIRST);
             if (Math.abs(time.seconds()) >= SECONDS_MAX) {
                 throw Misfit.of(path, expected.words + " that Iceberg can hold", time);
             }

@@ -62,7 +62,7 @@ final class SourceRows implements ChangeRows.RowWriter {
             Followed followed = comparison().follow(mark, each -> fillOf(each, fields == null ? null : before));
             if (!followed.isSame() && rows.columns.hasFields()) {
                 return new TableChange.Reshaping(followed.grown().columns(), followed.source(),
-                        followed.grown().retyped(), followed.added());
+                        followed.grown().retyped(), followed.added(), followed.moves());
             }
             rows.columns = followed.grown().columns();
             rows.source = followed.source();
@@ -131,7 +131,9 @@ final class SourceRows implements ChangeRows.RowWriter {
     }
 
     private static Late late(Earlier earlier) {
-        return new Late(earlier.column(), RowFile.field(earlier.id()),
-                earlier.binding() == null ? null : FieldCell.of(earlier.binding(), ""));
+        Binding binding = earlier.binding();
+        FieldCell cell = binding == null ? null : FieldCell.of(binding, "");
+        if (earlier.isCast()) cell = new FieldCell(binding, cell.path(), cell.start(), CastCells.of(cell));
+        return new Late(earlier.column(), RowFile.field(earlier.id()), cell);
     }
 }

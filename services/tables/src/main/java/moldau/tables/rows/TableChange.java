@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.tables.columns.TableColumns;
 import moldau.tables.source.ChangeMark;
+import moldau.tables.source.FieldMoves;
 import moldau.tables.source.SourceTable;
 
 /// What a record does to the rows that a table already has. It takes a commit of its own.
@@ -15,8 +16,8 @@ public sealed interface TableChange {
     /// @param columns with the ids that the table's files have
     /// @param retyped the ids of the outermost columns in which a type changes
     /// @param added what the rows get in each new column, by its id, as a `RowFile` spells it; null if that is unknown
-    record Reshaping(TableColumns columns, SourceTable source, Set<Integer> retyped, Map<Integer, String> added)
-            implements TableChange {
+    record Reshaping(TableColumns columns, SourceTable source, Set<Integer> retyped, Map<Integer, String> added,
+            FieldMoves moves) implements TableChange {
         /// The error of a row whose value in a new column is unknown.
         public static String unknownValue(String column) {
             return "the database has not said what this row has in the new column " + column + ": update the row there";

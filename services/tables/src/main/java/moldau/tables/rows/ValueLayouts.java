@@ -15,6 +15,7 @@ import moldau.tables.rows.ChangeRows.RowWriter;
 import moldau.tables.rows.FieldCells.FieldCell;
 import moldau.tables.source.ChangeMark;
 import moldau.tables.source.DebeziumEnvelope;
+import moldau.tables.source.FieldMoves;
 
 /// Chooses how the values of a schema become cells, and gives the table the columns for that.
 final class ValueLayouts {
@@ -92,6 +93,7 @@ final class ValueLayouts {
     /// The user's schema may describe the row of a change, with or without its envelope.
     private ValueLayout ofAnyRow(ChangeRows changes) {
         return (decoded, record) -> {
+            if (decoded == null && !DebeziumEnvelope.isFromConnector(record)) return null;
             if (!DebeziumEnvelope.isChange(decoded)) return changes.writeFlattened(decoded, record);
             var change = new HashMap<Object, Object>((Map<?, ?>) decoded);
             change.put(DebeziumEnvelope.ROW, described.meaningOf(change.get(DebeziumEnvelope.ROW)));
@@ -137,6 +139,6 @@ final class ValueLayouts {
     }
 
     private TableChange reshaping(Grown grown) {
-        return new TableChange.Reshaping(grown.columns(), rows.source, grown.retyped(), Map.of());
+        return new TableChange.Reshaping(grown.columns(), rows.source, grown.retyped(), Map.of(), FieldMoves.NONE);
     }
 }

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 /// When a database has made a change, and where its record is. Changes reach a table out of their order if their topic
 /// has several partitions, and when a connector that has crashed sends some of them again.
 ///
-/// @param commitMs by the database's clock; [#UNKNOWN] for a snapshot's row and a flattened one
+/// @param commitMs by the database's clock; [#UNKNOWN] for a snapshot's row, and a flattened one without headers
 /// @param lsn the position in PostgreSQL's log; otherwise [#UNKNOWN]
 /// @param sentMs the record's timestamp
 public record ChangeMark(long commitMs, long lsn, long sentMs, int partition, long offset) {

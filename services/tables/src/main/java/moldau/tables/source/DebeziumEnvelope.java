@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import moldau.client.Received;
 import moldau.records.format.TimeValue;
 import moldau.records.format.ValueType;
@@ -26,6 +27,13 @@ public final class DebeziumEnvelope {
     private static final String SOURCE = "source";
     private static final String DELETED = "__deleted";
     private static final String CONNECTOR = "__debezium.context.connectorName";
+    /// The headers that `ExtractNewRecordState` adds on request.
+    private static final String OPERATION_HEADER = "__op";
+    private static final String COMMIT_HEADER = "__source_ts_ms";
+    private static final String LSN_HEADER = "__source_lsn";
+    /// Ends the name of a row's schema.
+    private static final String ROW_SUFFIX = ".Value";
+    private static final Pattern DIGITS = Pattern.compile("\\d{1,18}");
     private static final List<String> FIELDS = List.of(BEFORE, ROW, SOURCE, OPERATION);
     private static final String PLACEHOLDER = "__debezium_unavailable_value";
     private static final byte[] PLACEHOLDER_BYTES = PLACEHOLDER.getBytes(StandardCharsets.UTF_8);
@@ -47,8 +55,13 @@ public final class DebeziumEnvelope {
 
     /// Whether this is the type of a row that a transformation has taken out of its envelope.
     public static boolean isFlattened(Declared value, Received record) {
-        return String.valueOf(value.connectName()).endsWith(".Value") || connectorOf(record) != null
-                && value.type() instanceof ValueType.Struct row && ("." + row.name()).endsWith(".Value");
+        return String.valueOf(value.connectName()).endsWith(ROW_SUFFIX) || isFromConnector(record)
+                && value.type() instanceof ValueType.Struct row && ("." + row.name()).endsWith(ROW_SUFFIX);
+    }
+
+    /// Whether a record has the headers that Debezium's newer connectors add.
+    public static boolean isFromConnector(Received record) {
+        return header(record, CONNECTOR) != null;
     }
 
     /// Names the database's table of a change.
@@ -58,13 +71,14 @@ public final class DebeziumEnvelope {
                 + source.get("table");
     }
 
-    /// As [#originOf(Map)], for a flattened row. A router gives the rows of several tables one name, and tells them
-    /// apart in their keys.
+    /// As [#originOf(Map)], for a flattened row. Both give the same name, because a truncation keeps its envelope. A
+    /// router gives the rows of several tables one name, and tells them apart in their keys.
     ///
     /// @param keyFields null if the key has none
     public static String originOf(Declared row, String keyFields) {
-        return String.valueOf(keyFields).contains("__dbz__physicalTableIdentifier") ? SourceTable.SEVERAL
-                : String.valueOf(row.connectName());
+        if (String.valueOf(keyFields).contains("__dbz__physicalTableIdentifier")) return SourceTable.SEVERAL;
+        String name = String.valueOf(row.connectName());
+        return name.endsWith(ROW_SUFFIX) ? name.substring(0, name.length() - ROW_SUFFIX.length()) : name;
     }
 
     /// Whether a flattened row says that it was deleted.
@@ -79,30 +93,44 @@ public final class DebeziumEnvelope {
 
     /// Whether the database puts each new column at the end, and never moves one.
     public static boolean keepsOrder(Declared value, Received record) {
-        String names = value.field(SOURCE).connectName() + " " + connectorOf(record);
+        String names = value.field(SOURCE).connectName() + " " + header(record, CONNECTOR);
         return !names.contains("mysql") && !names.contains("mariadb");
     }
 
-    private static String connectorOf(Received record) {
+    private static String header(Received record, String name) {
         for (Header each : record.headers()) {
-            if (each.key().equals(CONNECTOR) && each.value() != null) {
+            if (each.key().equals(name) && each.value() != null) {
                 return new String(each.valueBytes(), StandardCharsets.UTF_8);
             }
         }
         return null;
     }
 
-    /// @param change null for a flattened row
+    /// The mark of a change in its envelope.
     public static ChangeMark markOf(Map<?, ?> change, Received record) {
-        Map<?, ?> source = change != null && change.get(SOURCE) instanceof Map<?, ?> it ? it : Map.of();
+        Map<?, ?> source = change.get(SOURCE) instanceof Map<?, ?> it ? it : Map.of();
+        return mark(change.get(OPERATION), number(source.get("ts_ms")), number(source.get("lsn")), record);
+    }
+
+    /// The mark of a flattened row, which only its headers can give.
+    public static ChangeMark markOf(Received record) {
+        return mark(header(record, OPERATION_HEADER), number(header(record, COMMIT_HEADER)),
+                number(header(record, LSN_HEADER)), record);
+    }
+
+    private static ChangeMark mark(Object operation, long commitMs, long lsn, Received record) {
         // The time of a snapshot is that of the connector's clock.
-        boolean hasTime = change != null && !SNAPSHOT.equals(change.get(OPERATION));
-        return new ChangeMark(hasTime ? number(source.get("ts_ms")) : ChangeMark.UNKNOWN, number(source.get("lsn")),
-                record.timestampMs(), record.partition(), record.offset());
+        boolean hasTime = operation != null && !SNAPSHOT.equals(operation);
+        return new ChangeMark(hasTime ? commitMs : ChangeMark.UNKNOWN, lsn, record.timestampMs(), record.partition(),
+                record.offset());
     }
 
     private static long number(Object value) {
-        return value instanceof Number it ? it.longValue() : ChangeMark.UNKNOWN;
+        return switch (value) {
+            case Number it -> it.longValue();
+            case String text when DIGITS.matcher(text).matches() -> Long.parseLong(text);
+            case null, default -> ChangeMark.UNKNOWN;
+        };
     }
 
     /// Whether a default may be what Debezium reports for a function such as `now()` or `gen_random_uuid()`.

@@ -31,12 +31,14 @@ public final class SourceColumns {
     ///
     /// @param added what the earlier rows have in each new column, by its id, as in [Column#fill]
     /// @param isSame whether the copy had these columns already
-    public record Followed(Grown grown, SourceTable source, Map<Integer, String> added, boolean isSame) {}
+    public record Followed(Grown grown, SourceTable source, Map<Integer, String> added, FieldMoves moves,
+            boolean isSame) {}
 
     /// One of the copy's columns, for a row that is older than they are.
     ///
     /// @param binding null if the row lacks it
-    public record Earlier(Column column, int id, Binding binding) {}
+    /// @param isCast whether the column has changed its type since
+    public record Earlier(Column column, int id, Binding binding, boolean isCast) {}
 
     /// @param accepted the decisions of people, as in `TableProgress`
     public SourceColumns(TableColumns columns, SourceTable source, List<Field> row, boolean keepsOrder,
@@ -72,7 +74,8 @@ public final class SourceColumns {
                     origin == null ? source.since() : origin.absentAt()));
         }
         boolean isSame = later.equals(source.columns()) && grown.retyped().isEmpty();
-        return new Followed(grown, isSame ? source : source.withColumns(later, change), added, isSame);
+        return new Followed(grown, isSame ? source : source.withColumns(later, change), added,
+                FieldMoves.of(known.keySet(), origins), isSame);
     }
 
     /// A table may have columns before it knows the database's, and nothing tells then which of them were dropped.
@@ -116,14 +119,16 @@ public final class SourceColumns {
         return known.values().stream().map(each -> {
             NestedField column = columns.find(each.name());
             Field field = byLaterName.get(origins.get(each.field()));
-            return new Earlier(each, column.fieldId(), field == null ? null : binding(column, field));
+            return field == null ? new Earlier(each, column.fieldId(), null, false) : earlier(each, column, field);
         }).toList();
     }
 
-    private Binding binding(NestedField column, Field field) {
+    private Earlier earlier(Column known, NestedField column, Field field) {
         Grown grown = ColumnGrowth.forSource(columns, List.of(field), Map.of(field.name(), column.name()));
-        return grown.retyped().isEmpty() ? grown.bindings().getFirst()
-                : new Binding(field, field.declared().type(), column.fieldId(), column.type(), false, List.of());
+        boolean isCast = !grown.retyped().isEmpty();
+        return new Earlier(known, column.fieldId(), !isCast ? grown.bindings().getFirst()
+                : new Binding(field, field.declared().type(), column.fieldId(), column.type(), false, List.of()),
+                isCast);
     }
 
     private boolean isRenamed(Column column, Field field, String gone, String come) {

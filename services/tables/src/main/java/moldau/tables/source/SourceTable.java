@@ -50,6 +50,11 @@ public record SourceTable(String origin, List<Column> columns, ChangeMark since,
                 "key", key, "truncation", Objects.toString(truncation, null))));
     }
 
+    /// The name that a column of the copy has in the database. A table that is no copy has only its own names.
+    public String fieldOf(String column) {
+        return columns.stream().filter(each -> each.name.equals(column)).map(Column::field).findAny().orElse(column);
+    }
+
     public SourceTable withChangeOf(String table) {
         return table.equals(origin) || isOfSeveral() ? this
                 : new SourceTable(origin == null ? table : SEVERAL, columns, since, key, truncation);
