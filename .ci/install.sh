@@ -161,6 +161,13 @@ install_spark() {
     -Dartifact=org.apache.iceberg:iceberg-spark-runtime-4.1_2.13:1.12.0 || missing "Iceberg's runtime for Spark"
 }
 
+# conda-forge has no ClickHouse, and Debian's reads no Iceberg. chDB is its makers' build of it as a library.
+install_table_readers() {
+  install_spark
+  provide MOLDAU_POLARS_PYTHON "$(python_with readers pyiceberg pyarrow polars)"
+  provide MOLDAU_CHDB "$(npm_modules chdb 3.4.0)"
+}
+
 install_packagers() {
   local each
   for each in zip unzip jq openssl python3 mmdebstrap; do need $each; done

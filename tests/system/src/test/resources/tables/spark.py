@@ -1,7 +1,6 @@
 """Lets Spark read and tidy the tables that `moldau table` writes, and compares its rows with PyIceberg's.
 
-The arguments are Iceberg's runtime for Spark, Spark's Java, and a Python that has PyIceberg.
-`./moldau` must reach a running node.
+The argument is a Python that has PyIceberg. `./moldau` must reach a running node.
 """
 import json
 import os
@@ -10,10 +9,11 @@ import subprocess
 import sys
 from decimal import Decimal
 
-from pyspark.sql import SparkSession
+import spark_session
 
-RUNTIME, JAVA, PYICEBERG = sys.argv[1:]
-ENVIRONMENT = dict(os.environ)
+PYICEBERG = sys.argv[1]
+# With such small rounds, even the smallest files get delete files.
+ENVIRONMENT = {**os.environ, "KAFKA_OPTS": "-XX:TieredStopAtLevel=1 -Dmoldau.table.round.bytes=20000"}
 TOPICS = {"every": "append", "last": "latest"}
 KEYS = 25
 READER = """
@@ -28,24 +28,14 @@ FILTERS = {
     "total > 12.50": lambda row: row["total"] > Decimal("12.50"),
     "huge < -20": lambda row: row["huge"] < -20,
     "item = 'čaj 21'": lambda row: row["item"] == "čaj 21",
-    "at >= timestamp '2026-01-02 03:04:21.678'": lambda row: row["at"].second >= 21,
+    "at >= timestamp '2026-01-03 03:04:21.678'": lambda row: (row["at"].day, row["at"].second) >= (3, 21),
+    "_key = 'k21'": lambda row: row["_key"] == "k21",
     "wall <= timestamp_ntz '1969-12-31 23:59:21.000001'": lambda row: row["wall"].second <= 21,
     "day = date '1500-01-22'": lambda row: row["day"].day == 22,
     "address.floor = 21": lambda row: row["address"] is not None and row["address"]["floor"] == 21,
 }
 
-os.environ.update(JAVA_HOME=JAVA, SPARK_LOCAL_IP="127.0.0.1", PYSPARK_PYTHON=sys.executable,
-                  JAVA_TOOL_OPTIONS="-XX:TieredStopAtLevel=1")
-spark = (SparkSession.builder.master("local[1]")
-         .config("spark.driver.extraClassPath", RUNTIME)
-         .config("spark.sql.extensions", "org.apache.iceberg.spark.extensions.IcebergSparkSessionExtensions")
-         .config("spark.sql.catalog.lake", "org.apache.iceberg.spark.SparkCatalog")
-         .config("spark.sql.catalog.lake.type", "hadoop")
-         .config("spark.sql.catalog.lake.warehouse", os.path.abspath("lake"))
-         .config("spark.sql.catalog.lake.cache-enabled", "false")
-         .config("spark.driver.bindAddress", "127.0.0.1").config("spark.driver.host", "127.0.0.1")
-         .config("spark.ui.enabled", "false").config("spark.sql.session.timeZone", "UTC")
-         .config("spark.sql.shuffle.partitions", "1").getOrCreate())
+spark = spark_session.start("lake")
 produced = 0
 
 
@@ -89,7 +79,7 @@ def produce(count, **added):
     lines = "".join(f"k{n % KEYS}|" + json.dumps({
         "id": n, "small": -n, "ratio": n + 0.1, "paid": n % 2 == 0, "item": f"čaj {n}", "photo": "AP8=",
         "total": n + 0.25, "large": n * 1000 + 0.0625, "huge": -n - 0.5,
-        "at": f"2026-01-02T03:04:{n % 60:02}.678Z", "wall": f"1969-12-31T23:59:{n % 60:02}.000001",
+        "at": f"2026-01-0{2 + n % 2}T03:04:{n % 60:02}.678Z", "wall": f"1969-12-31T23:59:{n % 60:02}.000001",
         "day": f"1500-01-{n % 28 + 1:02}", "address": None if n % 5 == 0 else {"floor": n, **added},
         "lines": [{"count": n, "marks": {"č": "AP8="}, **added}] * (n % 3), "either": "x" if n % 2 else None,
         **added}) + "\n" for n in range(produced, produced + count))
@@ -138,13 +128,29 @@ def reads_both_modes():
         moldau("topic", "create", topic, "-p", "1")
     register(is_wide=False)
     produce(30)
-    for topic, mode in TOPICS.items():
+    for topic in TOPICS:
         moldau("produce", topic, "-f", r"%k|%v\n", text="bad|junk\n")
-        write("--mode", mode, topics=[topic])
+    write(topics=["every"])
+    write("--mode", "latest", "--partition-by", "day(at)", topics=["last"])
     register(is_wide=True)
     produce(10, note="new")
     write()
+    assert spark.table("lake.last.partitions").count() == 3
+    assert delete_files()
     compare("after a change of the schema", FILTERS)
+
+
+def delete_files():
+    return {row.file_path for row in spark.table("lake.last.delete_files").collect()}
+
+
+def goes_on_after_its_delete_files_were_rewritten():
+    ours = delete_files()
+    call("rewrite_position_delete_files", "last", ", options => map('rewrite-all', 'true')")
+    assert delete_files() and not ours & delete_files()
+    produce(2, note="between")
+    write()
+    compare("after its rewrite of the delete files")
 
 
 def goes_on_after_upkeep():
@@ -157,7 +163,7 @@ def goes_on_after_upkeep():
     compare("after its own upkeep")
     sparks_files = data_files()
     for _ in range(7):
-        produce(1, note="later")
+        produce(4, note="later")
         write()
     write("--keep-snapshots", "1s")
     assert not sparks_files & data_files(), "Spark's files were neither merged nor rewritten"
@@ -165,7 +171,9 @@ def goes_on_after_upkeep():
 
 
 def data_files():
-    return {row.file_path for topic in TOPICS for row in spark.table(f"lake.{topic}.files").collect()}
+    """The row without a day is alone in its partition, and its file has no reason to change."""
+    return {row.file_path for topic in TOPICS
+            for row in spark.sql(f"select * from lake.{topic}.data_files where record_count > 1").collect()}
 
 
 def stops_at_foreign_changes():
@@ -190,14 +198,10 @@ def stops_at_foreign_changes():
     assert ids == [n for n in range(produced) if n != 3], ids
 
 
-def stops_at_delete_files_until_they_are_gone():
+def stops_at_foreign_delete_files():
     deleted = produced - KEYS + 5
     spark.sql("alter table lake.last set tblproperties ('write.delete.mode' = 'merge-on-read')")
     spark.sql(f"delete from lake.last where id = {deleted}")
-    stops("added delete files", "last")
-    assert "added delete files" in moldau("table", "resume", "last", "--to", "lake", status=1)
-    call("rewrite_data_files", "last", ", options => map('rewrite-all', 'true', 'remove-dangling-deletes', 'true')")
-    call("rewrite_position_delete_files", "last", ", options => map('rewrite-all', 'true')")
     stops("changed the table's rows", "last")
     moldau("table", "resume", "last", "--to", "lake")
     produce(1, note="resumed")
@@ -208,7 +212,8 @@ def stops_at_delete_files_until_they_are_gone():
 
 print("Spark has started.", flush=True)
 reads_both_modes()
+goes_on_after_its_delete_files_were_rewritten()
 goes_on_after_upkeep()
 stops_at_foreign_changes()
-stops_at_delete_files_until_they_are_gone()
+stops_at_foreign_delete_files()
 print("All steps have passed.")

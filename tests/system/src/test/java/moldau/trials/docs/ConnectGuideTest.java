@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import moldau.base.settings.PropertiesText;
 import moldau.records.json.PlainJson;
 import moldau.trials.kit.FreePort;
+import moldau.trials.kit.Postgres;
 import moldau.trials.node.Browser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -23,6 +23,7 @@ import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
 import moldau.server.Server;
 import moldau.trials.kit.FreePort;
+import moldau.trials.kit.Postgres;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

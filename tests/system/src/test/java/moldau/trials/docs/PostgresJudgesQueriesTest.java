@@ -31,6 +31,7 @@ import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.server.Server;
 import moldau.trials.docs.TimeQuestions.Question;
+import moldau.trials.kit.Postgres;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -32,9 +32,10 @@ class SparkRecipe {
                 "Spark, its runtime for Iceberg and PyIceberg are not downloaded; .ci/release iceberg downloads them");
         try (var user = new PageSession(home)) {
             user.export("PYTHONUTF8", "1");
+            user.export("SPARK_ICEBERG_JAR", RUNTIME.toString());
             user.type("./moldau");
-            user.startUntil("%s %s %s %s %s".formatted(SPARK.resolve("python"), STEPS, RUNTIME,
-                    SPARK.resolveSibling("lib/jvm"), PYICEBERG.resolve("python")), "Spark has started");
+            user.startUntil("%s -B %s %s".formatted(SPARK.resolve("python"), STEPS, PYICEBERG.resolve("python")),
+                    "Spark has started");
 
             assertEquals(0, user.awaitExit("spark.py", PATIENCE), user::transcript);
             assertTrue(user.output("spark.py").contains("All steps have passed."), user::transcript);

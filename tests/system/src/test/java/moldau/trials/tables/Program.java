@@ -52,6 +52,15 @@ final class Program implements AutoCloseable {
         return process.exitValue();
     }
 
+    /// As [#exit], for work of any length. It is taken to hang only if it prints nothing more.
+    int exitAfterProgress() {
+        while (process.isAlive()) {
+            long size = out.toFile().length();
+            Await.until(() -> "progress of " + this, () -> !process.isAlive() || out.toFile().length() > size);
+        }
+        return process.exitValue();
+    }
+
     Program endsWith(int exit) {
         assertEquals(exit, exit(), this::toString);
         return this;
@@ -64,6 +73,10 @@ final class Program implements AutoCloseable {
         return this;
     }
 
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
     void assertRunning() {
         assertTrue(process.isAlive(), this::toString);
     }
@@ -71,6 +84,13 @@ final class Program implements AutoCloseable {
     void signal(String name) {
         assertRunning();
         new Program(out.getParent(), List.of("kill", "-" + name, "" + process.pid())).endsWith(0);
+    }
+
+    /// As `kill -9`, for the processes that it has started.
+    void killChildren() {
+        List<ProcessHandle> children = process.descendants().toList();
+        children.forEach(ProcessHandle::destroyForcibly);
+        children.forEach(each -> each.onExit().join());
     }
 
     /// As `kill -9`.

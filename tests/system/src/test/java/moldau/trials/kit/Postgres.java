@@ -1,4 +1,4 @@
-package moldau.trials.docs;
+package moldau.trials.kit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,11 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import moldau.trials.kit.FreePort;
 
 /// A PostgreSQL server on a free loopback port, with logical decoding. Users need a password over TCP, and the
 /// administrator comes in through a socket in the server's private directory. Skips the test if there is no PostgreSQL.
-final class Postgres implements AutoCloseable {
+public final class Postgres implements AutoCloseable {
     /// PostgreSQL refuses to run as root.
     private static final String NOBODY = "65534";
 
@@ -24,7 +23,7 @@ final class Postgres implements AutoCloseable {
     private final Path programs;
     private final Path home;
 
-    Postgres() throws IOException {
+    public Postgres() throws IOException {
         programs = Path.of(System.getenv().getOrDefault("MOLDAU_POSTGRES", "/nonexistent"));
         assumeTrue(Files.isExecutable(programs.resolve("initdb")),
                 "MOLDAU_POSTGRES does not name the directory of PostgreSQL's programs; .ci/run installs them");
@@ -33,19 +32,19 @@ final class Postgres implements AutoCloseable {
         if (isRoot) Files.setAttribute(home, "unix:uid", Integer.parseInt(NOBODY));
     }
 
-    void start() throws Exception {
+    public void start() throws Exception {
         run("initdb", "-D", "data", "-U", "postgres", "--auth-local=trust", "--auth-host=scram-sha-256", "--no-sync",
                 "--encoding=UTF8", "--no-locale");
         run("pg_ctl", "-D", "data", "-l", "server.log", "-o", "-h 127.0.0.1 -p " + port + " -k " + home
                 + " -c wal_level=logical -c fsync=off -c shared_buffers=16MB", "start");
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
     /// With these variables, `psql` connects as the administrator.
-    Map<String, String> environment() {
+    public Map<String, String> environment() {
         return Map.of("PGHOST", home.toString(), "PGPORT", Integer.toString(port), "PGUSER", "postgres",
                 "PATH", programs + ":" + System.getenv("PATH"));
     }
