@@ -32,13 +32,11 @@ import moldau.tables.round.TableStop;
 import moldau.tables.source.ChangeMark;
 import moldau.tables.source.DebeziumEnvelope;
 import moldau.tables.source.SourceTable;
-import moldau.wire.batch.Header;
 import org.apache.iceberg.TableMetadata;
 
 /// Writes one row for each record of a round, and gives the table the columns that these need.
 public final class RecordRows {
     private static final int LAYOUTS_MAX = 1_000;
-    private static final byte[] NUMBER = RowFile.field(RowFile.NUMBER);
 
     private final RoundRows rows;
     private final RowFile out;
@@ -46,6 +44,7 @@ public final class RecordRows {
     private final RecordFormat format;
     private final RecordDecoder decoder;
     private final RecordKeys keys;
+    private final RecordCells cells;
     private final List<String> accepted;
     /// For the user's schema; null without one.
     private final ReadingPlan described;
@@ -66,6 +65,7 @@ public final class RecordRows {
         this.decoder = new RecordDecoder(registry, JsonSpelling.STORED, MemoryMeter.UNLIMITED)
                 .readAs(format.keyAs(), format.valueAs());
         this.keys = new RecordKeys(decoder, registry, table.properties());
+        this.cells = new RecordCells(out, table.schema(), mode);
         this.accepted = record.progress().accepted();
         this.described = format.schema() == null ? null
                 : new ReadingPlan(ValuePlan.of(format.schema(), null, null), MemoryMeter.UNLIMITED);
@@ -180,7 +180,6 @@ public final class RecordRows {
 
     private TableChange writeTombstone() {
         if (mode == TableMode.LATEST) rows.writeDeletion();
-        else rows.begin(RecordColumns.TOMBSTONE).ascii("true");
         return null;
     }
 
@@ -241,29 +240,7 @@ public final class RecordRows {
     }
 
     private void endRow(Received record, String key) throws IOException {
-        rows.begin(RecordColumns.PARTITION).number(record.partition());
-        rows.begin(RecordColumns.OFFSET).number(record.offset());
-        if (record.timestampMs() >= 0 && record.timestampMs() / 1_000 < ScalarCells.SECONDS_MAX) {
-            rows.begin(RecordColumns.TIMESTAMP).number(record.timestampMs() * 1_000);
-        }
-        if (mode == TableMode.LATEST) {
-            out.put(NUMBER);
-            out.number(out.rows());
-        } else if (record.value() != null) {
-            rows.begin(RecordColumns.TOMBSTONE).ascii("false");
-        }
-        if (key != null) rows.begin(RecordColumns.KEY).text(key);
-        int list = rows.begin(RecordColumns.HEADERS).begin();
-        for (Header each : record.headers()) writeHeader(each);
-        out.end(list, '[', ']');
+        cells.write(record, key);
         out.endRow();
-    }
-
-    private void writeHeader(Header header) {
-        out.put(',');
-        int begun = out.begin();
-        rows.begin(RecordColumns.HEADER_KEY).text(header.key());
-        if (header.value() != null) rows.begin(RecordColumns.HEADER_VALUE).binary(header.valueBytes());
-        out.end(begun, '{', '}');
     }
 }

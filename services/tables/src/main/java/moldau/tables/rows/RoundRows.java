@@ -32,18 +32,14 @@ final class RoundRows {
         this.out = out;
         this.columns = columns;
         this.source = source;
-        columns.schema().idToName().forEach((id, name) -> starts.put(name, RowFile.field(id)));
     }
 
     /// Begins the cell of one of the [RecordColumns], which the table gets if it lacks it.
     RowFile begin(String own) {
-        byte[] start = starts.get(own);
-        if (start == null) {
+        out.put(starts.computeIfAbsent(own, _ -> {
             columns = columns.with(own);
-            start = RowFile.field(columns.find(own).fieldId());
-            starts.put(own, start);
-        }
-        out.put(start);
+            return RowFile.field(columns.find(own).fieldId());
+        }));
         return out;
     }
 
@@ -54,7 +50,7 @@ final class RoundRows {
     void writeDeletion() {
         deletes = true;
         out.put(DELETES);
-        out.ascii("true");
+        out.flag(true);
     }
 
     /// Notes the columns for which Debezium has sent its placeholder.

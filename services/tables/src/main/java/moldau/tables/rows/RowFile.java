@@ -32,6 +32,8 @@ public final class RowFile implements AutoCloseable {
     /// those that are null and take no bytes here. So rows with more of these cells than the maximum begin a new file.
     private static final int CHUNK_ROWS = 2_048;
     private static final int CHUNK_CELLS_MAX = 500_000;
+    private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] FALSE = "false".getBytes(StandardCharsets.US_ASCII);
     private static final int FLUSH_BYTES = 128 << 10;
     /// The bytes that JSON escapes, and the question mark, by which Java's encoder replaces half of a surrogate pair.
     private static final boolean[] SPECIAL = new boolean[256];
@@ -173,6 +175,10 @@ public final class RowFile implements AutoCloseable {
 
     void ascii(String text) {
         put(text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    void flag(boolean value) {
+        put(value ? TRUE : FALSE);
     }
 
     /// A row has many numbers, and a string for each would take a tenth of its time.

@@ -65,7 +65,7 @@ final class ScalarCells {
     }
 
     private static Object flag(Object value, RowFile out) {
-        out.ascii(value.toString());
+        out.flag((Boolean) value);
         return null;
     }
 

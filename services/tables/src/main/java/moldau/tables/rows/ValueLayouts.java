@@ -1,10 +1,12 @@
 package moldau.tables.rows;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import moldau.client.Received;
 import moldau.records.format.NamedRecord;
 import moldau.records.format.ValueType;
+import moldau.records.json.PlainJson;
 import moldau.records.value.ReadingPlan;
 import moldau.tables.columns.ColumnGrowth;
 import moldau.tables.columns.ColumnGrowth.Grown;
@@ -83,9 +85,11 @@ final class ValueLayouts {
 
     /// @param type null if it has no name
     private ValueLayout named(String type, RowWriter writer) {
+        byte[] typeText = type == null ? null
+                : PlainJson.write(RowFile.wellFormed(type)).getBytes(StandardCharsets.UTF_8);
         return (decoded, _) -> {
             if (decoded == null) return null;
-            if (type != null) rows.begin(RecordColumns.TYPE).text(type);
+            if (typeText != null) rows.begin(RecordColumns.TYPE).put(typeText);
             return writer.write(ValueLayout.object(decoded, "the value"), null, null);
         };
     }
