@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.client.Received;
+import moldau.tables.place.TableVersion;
 import moldau.tables.round.TableMode;
 import moldau.tables.round.TableStop;
 import org.apache.iceberg.DataFile;
+import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types.NestedField;
 import org.junit.jupiter.api.AfterEach;
@@ -233,14 +235,26 @@ class SourceCopyTest {
     }
 
     @Test
+    void droppingAColumnLeavesTheFilesWithoutARestAlone() throws Exception {
+        put(1, row("{'id':1,'name':'Ann'}", ID, NAME));
+        String location = table.files().getFirst().data().location();
+
+        put(2, row("{'id':2}", ID));
+
+        assertEquals(location, table.files().getFirst().data().location());
+    }
+
+    @Test
     void aDecimalHasBounds() throws Exception {
         String total = "{'type':'bytes','name':'org.apache.kafka.connect.data.Decimal','parameters':{'scale':'2'},"
                 + "'field':'total'}";
         table.add(table.record("1", row("{'id':1,'total':'BOI='}", ID, total)),
                 table.record("2", row("{'id':2,'total':'/w=='}", ID, total)));
 
-        NestedField column = table.load().metadata().schema().findField("total");
-        DataFile file = table.files().getFirst().data();
+        TableVersion version = table.load();
+        DataFile file = ManifestFiles.read(version.metadata().currentSnapshot().dataManifests(version.files())
+                .getFirst(), version.files(), version.metadata().specsById()).iterator().next();
+        NestedField column = version.metadata().schema().findField("total");
 
         assertEquals(List.of("-0.01", "12.50"), Stream.of(file.lowerBounds(), file.upperBounds())
                 .map(each -> Conversions.<Object>fromByteBuffer(column.type(), each.get(column.fieldId())).toString())

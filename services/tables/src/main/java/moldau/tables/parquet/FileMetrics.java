@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import moldau.tables.columns.RecordColumns;
 import org.apache.iceberg.Metrics;
@@ -19,10 +20,11 @@ import org.apache.iceberg.types.Types.NestedField;
 import org.apache.iceberg.util.UnicodeUtil;
 
 /// Finds what a manifest says about a new data file. Readers skip files by the bounds of their times, integers,
-/// decimals and sorted keys. With the count of `_error`, they find the rows with errors as quickly.
+/// decimals and sorted keys. With the counts of `_error` and `_rest`, they find the rows that have one as quickly.
 final class FileMetrics {
     private static final int BOUNDED_COLUMNS_MAX = 100;
     private static final int KEY_CHARS_MAX = 64;
+    private static final Set<String> COUNTED = Set.of(RecordColumns.ERROR, RecordColumns.REST);
 
     private FileMetrics() {}
 
@@ -30,7 +32,7 @@ final class FileMetrics {
         // polars takes a decimal's missing bounds for zero, and would skip files that have matching rows.
         List<NestedField> columns = Stream.concat(schema.columns().stream().filter(FileMetrics::isDecimal),
                 schema.columns().reversed().stream().filter(each -> !isDecimal(each))
-                        .filter(each -> bounded(each, isSorted) != null || each.name().equals(RecordColumns.ERROR))
+                        .filter(each -> bounded(each, isSorted) != null || COUNTED.contains(each.name()))
                         .limit(BOUNDED_COLUMNS_MAX)).toList();
         String figures = ColumnSql.joined(Types.StructType.of(columns),
                 each -> "count(%s), min(%s)::varchar, max(%2$s)::varchar"

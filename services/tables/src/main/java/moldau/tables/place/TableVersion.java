@@ -61,8 +61,9 @@ public abstract class TableVersion {
     /// The files of the current snapshot. Of their statistics they keep those that the upkeep needs.
     public TableContents contents() {
         if (contents != null) return contents;
-        Set<Integer> ids = Stream.of(RecordColumns.TIMESTAMP, RecordColumns.ERROR).map(metadata.schema()::findField)
-                .filter(Objects::nonNull).map(Types.NestedField::fieldId).collect(Collectors.toSet());
+        Set<Integer> ids = Stream.of(RecordColumns.TIMESTAMP, RecordColumns.ERROR, RecordColumns.REST)
+                .map(metadata.schema()::findField).filter(Objects::nonNull).map(Types.NestedField::fieldId)
+                .collect(Collectors.toSet());
         var data = new ArrayList<DataFile>();
         var deletes = new ArrayList<DeleteFile>();
         Snapshot current = metadata.currentSnapshot();
