@@ -54,7 +54,7 @@ public final class DataFileWriter {
         NestedField column = TableLayout.dayColumn(table);
         if (column == null) return write(query, null);
         Path staged = database.newFile();
-        database.copy("select *, " + dayOf(column) + " as " + DAY + " from (" + query + ")", staged);
+        database.copy("select *, " + dayOf(column) + " as " + DAY + " from (" + query + ")", schema, staged);
         List<String[]> days = database.query("select distinct " + DAY + " from " + rowsOf(List.of(staged)));
         Path byDay = days.size() > 2 ? sortedByDay(staged) : staged;
         var written = new ArrayList<DataFile>();
@@ -79,7 +79,7 @@ public final class DataFileWriter {
     private Path sortedByDay(Path staged) throws SQLException, IOException {
         Path sorted = database.newFile();
         try {
-            database.copy("from " + rowsOf(List.of(staged)) + " order by " + DAY, sorted);
+            database.copy("from " + rowsOf(List.of(staged)) + " order by " + DAY, schema, sorted);
         } catch (SQLException e) {
             if (!RoundDatabase.isOutOfMemory(e)) throw e;
             return staged;
@@ -106,9 +106,9 @@ public final class DataFileWriter {
 
     private Path copied(String query) throws SQLException {
         Path folder = database.newFile();
-        database.execute("copy (" + query + ") to " + literal(folder) + " (format parquet, compression zstd,"
-                + " compression_level 1, write_bloom_filter false, row_group_size_bytes '" + database.rowGroupMb()
-                + "MB', file_size_bytes " + TableUpkeep.FILE_BYTES + ", field_ids " + ColumnSql.fieldIds(schema) + ")");
+        database.execute("copy (" + query + ") to " + literal(folder) + " (" + database.parquetOptions(schema)
+                + ", compression zstd, compression_level 1, file_size_bytes " + TableUpkeep.FILE_BYTES
+                + ", field_ids " + ColumnSql.fieldIds(schema) + ")");
         return folder;
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.objectstore.StoreFault;
 import moldau.tables.round.DeletedKeys;
+import org.apache.iceberg.Schema;
 
 /// Remembers which keys a `latest` table has deleted, so that an older record from another partition does not bring one
 /// back. A file has only the digest of a key, because the key itself may be what was to be deleted.
@@ -72,7 +73,7 @@ public final class DeletedKeyFiles {
             }
         }
         Path file = database.newFile();
-        database.copy(query, file);
+        database.copy(query, new Schema(), file);
         String[] found = database.query("select count(*), max(time) from " + rowsOf(List.of(file))).getFirst();
         files.add(new DeletedKeys(Long.parseLong(found[0]), Files.size(file), Long.parseLong(found[1]), nowMs,
                 round.files().upload(file)));

@@ -90,7 +90,7 @@ public final class LastRows {
     private String staged(RowFile rows) throws SQLException, IOException {
         Path changes = database.newFile();
         database.copy(ColumnSql.read(rows, table.schema(), Map.of(RowFile.NUMBER, "bigint", RowFile.DELETES, "boolean",
-                RowFile.UNCHANGED, "int[]")), changes);
+                RowFile.UNCHANGED, "int[]")), table.schema(), changes);
         for (Path each : rows.paths()) Files.delete(each);
         return rowsOf(List.of(changes));
     }

@@ -7,10 +7,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import moldau.base.os.FileTree;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.TypeUtil;
+import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
@@ -21,6 +25,12 @@ import org.roaringbitmap.RoaringBitmap;
 public final class RoundDatabase implements AutoCloseable {
     /// How many copies of a row group to budget for, because DuckDB holds several forms of it and cannot spill them.
     private static final int GROUP_COPIES = 12;
+    /// DuckDB writes this many outermost columns at once, and reserves a dictionary for each field inside them.
+    private static final int COLUMNS_AT_ONCE = 8;
+    private static final int DICTIONARY_BYTES = 1 << 20;
+    private static final int DICTIONARY_ENTRY_BYTES = 200;
+    /// All dictionaries together get one of this many parts of the memory.
+    private static final int DICTIONARY_PARTS = 16;
 
     private final WorkFolder work;
     private final Path folder;
@@ -56,8 +66,15 @@ public final class RoundDatabase implements AutoCloseable {
                 || failure instanceof SQLException && String.valueOf(failure.getMessage()).contains("Out of Memory");
     }
 
-    int rowGroupMb() {
-        return Math.clamp(memoryMb / GROUP_COPIES, 4, 64);
+    /// The options of `COPY` with which a Parquet file of these columns fits the memory.
+    String parquetOptions(Schema schema) {
+        String options = "format parquet, write_bloom_filter false, row_group_size_bytes '"
+                + Math.clamp(memoryMb / GROUP_COPIES, 4, 64) + "MB'";
+        int fields = schema.columns().stream().map(each -> TypeUtil.indexById(Types.StructType.of(each)).size())
+                .sorted(Comparator.reverseOrder()).limit(COLUMNS_AT_ONCE).reduce(1, Integer::sum);
+        long bytes = ((long) memoryMb << 20) / DICTIONARY_PARTS / fields;
+        return bytes >= DICTIONARY_BYTES / 2 ? options : options + ", dictionary_size_limit "
+                + bytes / DICTIONARY_ENTRY_BYTES + ", string_dictionary_page_size_limit " + bytes / 2;
     }
 
     private Connection connection() throws SQLException {
@@ -125,9 +142,10 @@ public final class RoundDatabase implements AutoCloseable {
     }
 
     /// Writes a temporary Parquet file.
-    void copy(String query, Path to) throws SQLException {
-        execute("copy (" + query + ") to " + literal(to) + " (format parquet, write_bloom_filter false,"
-                + " row_group_size_bytes '" + rowGroupMb() + "MB')");
+    ///
+    /// @param schema has at least the query's nested columns
+    void copy(String query, Schema schema, Path to) throws SQLException {
+        execute("copy (" + query + ") to " + literal(to) + " (" + parquetOptions(schema) + ")");
     }
 
     /// The rows of Parquet files. A directory whose name has an equals sign must not become a column.
