@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.records.subject.SchemaType;
@@ -105,6 +107,67 @@ class SchemaChangesTest {
         assertEquals(List.of("null | {\"v\":" + "9".repeat(38) + "} | the earlier value of v is no decimal(38, 2)",
                 "0.25 | null | null"), table.rows("v, _rest, _error"));
         assertEquals(1, table.state().progress().errors());
+    }
+
+    @Test
+    void anIntegerThatAConversionRoundsGoesIntoTheRest() throws Exception {
+        String schema = "{'properties': {'id': {'type': '%s'}, 'lines': {'type': 'array', 'items':"
+                + " {'properties': {'ref': {'type': '%1$s'}}}}}}";
+        table.describe(schema.formatted("integer"));
+        add(LocalTable.utf8("{'id': 9007199254740993, 'more': 1.00000000000000000001}"),
+                LocalTable.utf8("{'id': 7, 'lines': [{'ref': 9007199254740993, 'gift': true}]}"),
+                LocalTable.utf8("{'id': 8, 'lines': [{'ref': 9007199254740992}]}"));
+        int id = table.load().metadata().schema().findField("lines").fieldId();
+
+        table.describe(schema.formatted("number"));
+        add(LocalTable.utf8("{'id': 0.5}"));
+
+        assertEquals(List.of("9007199254740992.0 | {\"more\":1.00000000000000000001,\"id\":9007199254740993}",
+                "7.0 | {\"lines\":[{\"gift\":true}],\"lines#" + id + "\":[{\"ref\":9007199254740993}]}",
+                "8.0 | null", "0.5 | null"), table.rows("id, _rest"));
+        assertEquals(0, table.state().progress().errors());
+    }
+
+    @Test
+    void aNestedValueThatTheNewTypeCannotHoldGoesIntoTheRest() throws Exception {
+        String decimals = "{'name': 'v', 'type': {'type': 'map', 'values':"
+                + " {'type': 'bytes', 'logicalType': 'decimal', 'precision': 38, 'scale': %d}}}";
+        add(avro(decimals.formatted(0)).apply("{'v': {'a': " + "9".repeat(38) + "}}"));
+
+        add(avro(decimals.formatted(2)).apply("{'v': {'b': 0.25}}"));
+
+        assertEquals(List.of("{a=NULL} | {\"v\":{\"a\":" + "9".repeat(38) + "}}", "{b=0.25} | null"),
+                table.rows("v, _rest"));
+        assertEquals(1, table.state().progress().errors());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"18446744073709551615, true", "1234567890.123456789012, true", "1e-400, true", "0.1, false",
+        "0.10000000000000001, false", "0.30000000000000004, false", "1.50000000000000000000, false", "0.0, false"})
+    void aNumberWithMoreDigitsThanADoubleGoesIntoTheRest(String number, boolean hasRest) throws Exception {
+        table.describe("{'properties': {'v': {'type': 'number'}}}");
+
+        add(LocalTable.utf8("{'v': " + number + "}"));
+
+        assertEquals(List.of(Boolean.toString(hasRest)), table.rows("_rest is not null"));
+    }
+
+    /// Each of GitHub's events has hundreds of fields in a few objects, and they differ from type to type.
+    @Test
+    void wideNestedRecordsFitTheMemory() throws Exception {
+        String texts = IntStream.range(0, 80).mapToObj(each -> "'f" + each + "': {'type': 'string'}")
+                .collect(Collectors.joining(", "));
+        String parts = IntStream.range(0, 10).mapToObj(each -> "'r" + each + "': {'properties': {" + texts + "}}")
+                .collect(Collectors.joining(", "));
+        String schema = "{'properties': {'issue': {'properties': {'n': {'type': '%s'}, " + parts + "}}}}";
+        table.describe(schema.formatted("integer"));
+        add(LocalTable.utf8("{'issue': {'n': 1, 'r3': {'f7': 'x'}}}"));
+
+        table.describe(schema.formatted("number"));
+        add(LocalTable.utf8("{'issue': {'n': 0.5}}"));
+        table.mergeAll();
+
+        assertEquals(List.of("1.0 | x", "0.5 | null"), table.rows("issue.n, issue.r3.f7"));
     }
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ record CellConversion(IntPredicate becomesJson) {
 
     /// The cell of a row's column, which is null if the row lacks it.
     ///
-    /// @param cast is `cast`, or `try_cast` to get null for a cell that has no parts and cannot be converted
+    /// @param cast is `cast`, or `try_cast` to get null for each part that cannot be converted
     String column(Types.StructType from, NestedField to, String cast) {
         NestedField origin = from.field(to.fieldId());
         return origin == null ? nothing(to) : cell(name(origin.name()), origin.type(), to, cast, 0);
@@ -30,20 +30,32 @@ record CellConversion(IntPredicate becomesJson) {
 
     private String cell(String cell, Type from, NestedField to, String cast, int depth) {
         if (becomesJson.test(to.fieldId())) return "cast(" + json(cell, from, depth) + " as varchar)";
+        // Each expression for a part reserves memory for all that is inside it, which wide records cannot afford.
+        if (onlyGrows(from, to)) return "cast(" + cell + " as " + ColumnSql.type(to.type()) + ")";
         String item = "item" + depth;
         return switch (to.type()) {
             case Types.StructType struct when from instanceof Types.StructType origin ->
                     "case when " + cell + " is not null then {" + joined(struct, each -> literal(each.name()) + ": "
                             + (origin.field(each.fieldId()) instanceof NestedField it
-                                    ? cell(part(cell, it.name()), it.type(), each, "cast", depth) : nothing(each)))
+                                    ? cell(part(cell, it.name()), it.type(), each, cast, depth) : nothing(each)))
                             + "} end";
             case Types.ListType list when from instanceof Types.ListType origin ->
-                    forEach(cell, item, cell(item, origin.elementType(), list.fields().getFirst(), "cast", depth + 1));
+                    forEach(cell, item, cell(item, origin.elementType(), list.fields().getFirst(), cast, depth + 1));
             case Types.MapType map when from instanceof Types.MapType origin -> entries(cell, item,
-                    cell(part(item, "value"), origin.valueType(), map.fields().getLast(), "cast", depth + 1));
+                    cell(part(item, "value"), origin.valueType(), map.fields().getLast(), cast, depth + 1));
             case Types.BinaryType _ when from instanceof Types.StringType -> "encode(" + cell + ")";
             case Type type -> cast + "(" + cell + " as " + ColumnSql.type(type) + ")";
         };
+    }
+
+    /// Whether a place has at most got new fields. DuckDB's cast then does, which pairs fields by their names and needs
+    /// one pair in each struct.
+    private boolean onlyGrows(Type from, NestedField to) {
+        if (becomesJson.test(to.fieldId())) return false;
+        if (from.isPrimitiveType()) return from instanceof Types.UnknownType || from.equals(to.type());
+        return from.typeId() == to.type().typeId() && from.asNestedType().fields().stream().allMatch(each ->
+                to.type().asNestedType().field(each.fieldId()) instanceof NestedField later
+                        && (!from.isStructType() || later.name().equals(each.name())) && onlyGrows(each.type(), later));
     }
 
     /// A cell as JSON, with times and bytes as records spell them.

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -24,7 +25,7 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
 /// Writes the rows of a table again, with converted cells and with the values of new columns. A cell that cannot be
-/// converted goes into the row's rest, and gives the row an error.
+/// converted goes into the row's rest, and gives the row an error. One that is rounded goes there too.
 public final class ReshapedFiles {
     private static final String LAST_MICROS = Long.toString(
             InfiniteTimes.LAST.getEpochSecond() * 1_000_000 + InfiniteTimes.LAST.getNano() / 1_000);
@@ -95,8 +96,9 @@ public final class ReshapedFiles {
     private String error() {
         var errors = new StringJoiner(", ", "coalesce(", ")").add(RecordColumns.ERROR);
         for (NestedField each : retyped()) {
-            errors.add("if(%s, %s, null)".formatted(fails(each),
-                    literal("the earlier value of " + each.name() + " is no " + each.type())));
+            errors.add("if(%s, %s, null)".formatted(loses(CellLoss.FAILS, each),
+                    literal("the earlier value of " + each.name() + (each.type().isPrimitiveType()
+                            ? " is no " + each.type() : " has a part that its new type cannot hold"))));
         }
         reshaping.added().forEach((id, fill) -> {
             if (fill == null) {
@@ -106,18 +108,25 @@ public final class ReshapedFiles {
         return errors.toString();
     }
 
+    /// The rest is joined as text, because DuckDB's functions for JSON would round the numbers that it has already.
     private String rest() {
-        var patches = new ArrayList<String>();
-        var failures = new ArrayList<String>();
+        String rest = movedRest();
+        // The rest of a value without fields need not be an object.
+        String fields = "if(starts_with(%s, '{'), %1$s, '{\"%s\":' || %1$s || '}')"
+                .formatted(rest, RecordColumns.VALUE);
+        var parts = new StringJoiner(", ");
+        var losses = new StringJoiner(" or ");
         for (NestedField each : retyped()) {
             NestedField origin = before.findField(each.fieldId());
-            failures.add(fails(each));
-            patches.add("if(%s, json_object(%s, %s), '{}')".formatted(fails(each), literal(fieldOf(each)),
-                    CellConversion.json(name(origin.name()), origin.type(), 0)));
+            String loses = "(" + loses(CellLoss.FAILS, each) + " or " + loses(CellLoss.ROUNDS, each) + ")";
+            losses.add(loses);
+            String key = "if(list_contains(json_keys(%s), %s), %s, %2$s)"
+                    .formatted(fields, literal(fieldOf(each)), literal(fieldOf(each) + "#" + each.fieldId()));
+            parts.add("if(%s, to_json(%s) || ':' || %s, null)"
+                    .formatted(loses, key, CellConversion.json(name(origin.name()), origin.type(), 0)));
         }
-        String rest = movedRest();
-        return patches.isEmpty() ? rest : "if(%s, cast(json_merge_patch(coalesce(%s, '{}'), %s) as varchar), %2$s)"
-                .formatted(String.join(" or ", failures), rest, String.join(", ", patches));
+        return parts.length() == 0 ? rest : "if(%s, '{' || concat_ws(',', nullif((%s)[2:-2], ''), %s) || '}', %s)"
+                .formatted(losses, fields, parts, rest);
     }
 
     /// The rest without the parts of dropped columns, and with the later names of renamed ones. In a patch, null
@@ -138,8 +147,9 @@ public final class ReshapedFiles {
         return reshaping.retyped().stream().map(reshaping.columns().schema()::findField).toList();
     }
 
-    private String fails(NestedField column) {
-        return "(" + name(before.findColumnName(column.fieldId())) + " is not null and " + converted(column)
-                + " is null)";
+    private String loses(CellLoss how, NestedField column) {
+        NestedField origin = before.findField(column.fieldId());
+        return Objects.requireNonNullElse(how.in(name(origin.name()), origin.type(), column, conversion.becomesJson()),
+                "false");
     }
 }

@@ -1,6 +1,7 @@
 package moldau.tables.rows;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import moldau.records.format.TimeValue;
@@ -13,6 +14,8 @@ import org.apache.iceberg.types.Types;
 /// The cells for values that have no parts.
 final class ScalarCells {
     private static final long MICROS = 1_000_000;
+    /// A double keeps any number with this many digits.
+    private static final int DOUBLE_DIGITS = 15;
     /// About 290,000 years, which is a little less than 64 bits of microseconds hold.
     static final long SECONDS_MAX = 9_150_000_000_000L;
 
@@ -88,8 +91,18 @@ final class ScalarCells {
                 throw Misfit.of(path, isFloat ? "a float" : "a double", number);
             }
             out.ascii(Double.toString(real));
-            return value instanceof Long whole && new BigDecimal(real).compareTo(BigDecimal.valueOf(whole)) != 0 ? value
-                    : null;
+            return isFloat && !(number instanceof Long) || isKept(number, real) ? null : value;
+        };
+    }
+
+    /// Whether a double gives back all the digits of a number. Some programs print 17 of them for each double.
+    private static boolean isKept(Number number, double real) {
+        return switch (number) {
+            case Long whole -> new BigDecimal(real).compareTo(BigDecimal.valueOf(whole)) == 0;
+            case BigDecimal exact -> exact.precision() <= DOUBLE_DIGITS && Math.abs(real) >= Double.MIN_NORMAL
+                    || BigDecimal.valueOf(real).compareTo(exact) == 0
+                    || new BigDecimal(real).round(new MathContext(exact.precision())).compareTo(exact) == 0;
+            default -> true;
         };
     }
 
