@@ -119,6 +119,11 @@ class TableEditsTest {
         public void prepareForWriting() {}
 
         @Override
+        public boolean isWaiting() {
+            return false;
+        }
+
+        @Override
         public void close() {}
     }
 
