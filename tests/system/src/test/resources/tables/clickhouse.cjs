@@ -6,7 +6,7 @@ const { Session } = require(`${process.env.MOLDAU_CHDB}/chdb`);
 const session = new Session();
 // ClickHouse has one type for texts and bytes.
 session.query('set output_format_arrow_string_as_string = 0');
-// A query would otherwise fail at a date before 1900 or after 2299.
+// A query would otherwise fail at a date before 1900 or after 2300-01-01.
 session.query("set date_time_overflow_behavior = 'saturate'");
 for (const [result, sql] of Object.entries(JSON.parse(fs.readFileSync(process.argv[2], 'utf8')))) {
   try {

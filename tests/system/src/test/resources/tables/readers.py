@@ -106,7 +106,7 @@ def as_in_clickhouse(cell, kind):
     if pa.types.is_timestamp(kind):
         return cell.replace(tzinfo=timezone.utc)
     if pa.types.is_date(kind):
-        return min(max(cell, date(1900, 1, 1)), date(2299, 12, 31))
+        return min(max(cell, date(1900, 1, 1)), date(2300, 1, 1))
     return cell.encode() if isinstance(cell, str) else cell
 
 
@@ -128,6 +128,7 @@ def differences(reader, query, answer):
 
 def main(lake, *readers):
     tables = sorted(each.parent for each in Path(lake).resolve().glob("*/metadata"))
+    assert tables, f"{lake} has no table"
     queries = [query for each in tables for query in queries_of(each)]
     for reader in readers:
         read = {"polars": by_polars, "ClickHouse": by_clickhouse, "Spark": by_spark}[reader]

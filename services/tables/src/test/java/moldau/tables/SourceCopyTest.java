@@ -259,6 +259,7 @@ class SourceCopyTest {
         assertEquals(List.of("-0.01", "12.50"), Stream.of(file.lowerBounds(), file.upperBounds())
                 .map(each -> Conversions.<Object>fromByteBuffer(column.type(), each.get(column.fieldId())).toString())
                 .toList());
+        assertEquals(16, file.lowerBounds().get(column.fieldId()).remaining());
     }
 
     private Received flattened(long madeAt, String row, String... fields) {

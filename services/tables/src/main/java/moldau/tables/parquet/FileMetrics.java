@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,7 @@ import moldau.tables.columns.RecordColumns;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Conversions;
+import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 import org.apache.iceberg.util.UnicodeUtil;
@@ -67,12 +69,23 @@ final class FileMetrics {
     /// Returns null if there is none.
     private static ByteBuffer bound(NestedField column, String found, boolean isUpper) {
         if (found == null) return null;
+        if (column.type() instanceof Types.DecimalType type) return decimalBound(type, new BigDecimal(found));
         return Conversions.toByteBuffer(column.type(), switch (column.type().typeId()) {
             case STRING -> isUpper ? UnicodeUtil.truncateStringMax(found, KEY_CHARS_MAX)
                     : UnicodeUtil.truncateStringMin(found, KEY_CHARS_MAX);
             case INTEGER, DATE -> Integer.valueOf(found);
-            case DECIMAL -> new BigDecimal(found);
             default -> Long.valueOf(found);
         });
+    }
+
+    /// Iceberg asks for the fewest bytes, but polars then takes a negative bound for a positive one. So that gets the
+    /// width which it has in Parquet, and stays the same number in two's complement.
+    private static ByteBuffer decimalBound(Types.DecimalType type, BigDecimal number) {
+        ByteBuffer shortest = Conversions.toByteBuffer(type, number);
+        if (number.signum() >= 0) return shortest;
+        var wide = new byte[TypeUtil.decimalRequiredBytes(type.precision())];
+        Arrays.fill(wide, (byte) -1);
+        shortest.get(wide, wide.length - shortest.remaining(), shortest.remaining());
+        return ByteBuffer.wrap(wide);
     }
 }
