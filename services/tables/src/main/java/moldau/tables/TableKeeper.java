@@ -115,7 +115,8 @@ final class TableKeeper {
             retryLater();
             tell(new TableWriter.Health(target, rounds.report(), stop, null), null);
         } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
-            failed(e);
+            // A signal also ends the threads of Iceberg's library, which fails the commit that needs them.
+            if (!parts.isStopping().getAsBoolean()) failed(e);
         }
     }
 

@@ -118,7 +118,7 @@ final class TableRead implements RecordFeed.Taker {
     /// A column of the values may come only with a later record.
     private void partition(TableDraft draft) {
         String column = target.dayColumn();
-        if (column == null) return;
+        if (column == null || TableLayout.isByDayOf(column, version.metadata())) return;
         if (TableLayout.hasDays(rows.columns().find(column))) draft.partitionedByDayOf(column);
         else if (rows.fittingValues() > 0) {
             throw new TableStop(TableStop.Cause.NO_DAYS,

@@ -26,12 +26,15 @@ import moldau.tables.round.TableStop;
 import moldau.tables.round.TableUpkeep;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Commits, sweeps and foreign changes in a directory.
 class FolderPlaceTest {
@@ -120,6 +123,19 @@ class FolderPlaceTest {
         assertEquals(2, files("metadata").stream().filter(each -> each.contains("snap-")).count());
         assertFalse(files("metadata").stream().anyMatch(each -> each.endsWith(".part")));
         assertEquals(List.of("first", "second"), table.rows("_value"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSweepDeletesEarlierVersionsUnlessTheTableKeepsThem(boolean deletes) throws Exception {
+        TableVersion version = table.load();
+        version.commit(new TableDraft(version).with(Map.of(TableProperties.METADATA_PREVIOUS_VERSIONS_MAX, "1",
+                TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED, Boolean.toString(deletes))).unchanged());
+        add("first");
+
+        sweep();
+
+        assertEquals(!deletes, files("metadata").contains("v1.metadata.json"));
     }
 
     @Test

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.client.Received;
+import moldau.records.subject.SchemaType;
 import moldau.tables.place.TablePlace;
 import moldau.tables.place.TableVersion;
 import moldau.tables.round.TableMode;
@@ -163,6 +165,42 @@ class TableEditsTest {
 
             assertEquals("{-1=2, 1=1}", rowsByDay(table));
         }
+    }
+
+    @Test
+    void aRenamedColumnGoesOnPartitioningUnderItsEarlierName() throws Exception {
+        try (var table = new LocalTable(home, TableMode.APPEND)) {
+            table.dayColumn = "at";
+            table.add(table.record("k", days(table, "'name': 'at'").apply("{'at': 1}")));
+
+            table.add(table.record("k", days(table, "'name': 'paid', 'aliases': ['at']").apply("{'paid': 2}")));
+
+            assertEquals("paid date", table.columns());
+            assertEquals("{1=1, 2=1}", rowsByDay(table));
+        }
+    }
+
+    /// Iceberg would name the partition field `at_day`, and allows no column of that name beside it.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFieldMayBeNamedAsThePartitionsAre(boolean isThereFirst) throws Exception {
+        try (var table = new LocalTable(home, TableMode.APPEND)) {
+            table.dayColumn = "at";
+            byte[] without = days(table, "'name': 'at'").apply("{'at': 1}");
+            byte[] with = days(table, "'name': 'at'", "'name': 'at_day'").apply("{'at': 2, 'at_day': 5}");
+
+            for (byte[] each : isThereFirst ? List.of(with, without) : List.of(without, with)) {
+                table.add(table.record("k", each));
+            }
+
+            assertEquals("{1=1, 2=1}", rowsByDay(table));
+        }
+    }
+
+    private static Function<String, byte[]> days(LocalTable table, String... fields) {
+        return table.schema(SchemaType.AVRO, Stream.of(fields)
+                .map(each -> "{" + each + ", 'type': {'type': 'int', 'logicalType': 'date'}}")
+                .collect(Collectors.joining(", ", "{'type': 'record', 'name': 'Order', 'fields': [", "]}")));
     }
 
     private static String rowsByDay(LocalTable table) {

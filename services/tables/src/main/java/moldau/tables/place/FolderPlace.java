@@ -14,6 +14,7 @@ import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
+import org.apache.iceberg.TableProperties;
 
 /// Tables in a directory or a bucket, without a catalog server. A commit creates `metadata/vN.metadata.json` if there
 /// is none, and the highest number is current. Other engines know this layout as the Hadoop catalog's.
@@ -168,7 +169,9 @@ public final class FolderPlace implements TablePlace {
         @Override
         boolean isObsolete(String key) {
             long other = numberOf(key);
-            return other > 0 ? other < number - metadata().previousFiles().size() : UNFINISHED.matcher(key).matches();
+            if (other == 0) return UNFINISHED.matcher(key).matches();
+            return other < number - metadata().previousFiles().size()
+                    && metadata().propertyAsBoolean(TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED, true);
         }
     }
 }

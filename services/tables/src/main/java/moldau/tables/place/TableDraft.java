@@ -58,7 +58,8 @@ public final class TableDraft {
         if (TableLayout.dayColumn(metadata) instanceof NestedField now && now.name().equals(column)) return this;
         UpdatePartitionSpec update = table.updateSpec();
         metadata.spec().fields().forEach(each -> update.removeField(each.name()));
-        update.addField(Expressions.day(column)).commit();
+        // No column may have the partition field's name, and Iceberg's choice, such as `order_day`, is a likely one.
+        update.addField("_day_of_" + column, Expressions.day(column)).commit();
         return this;
     }
 

@@ -28,6 +28,12 @@ public final class TableLayout {
         return isByDay ? table.schema().asStruct().field(fields.getFirst().sourceId()) : null;
     }
 
+    /// Whether the table is partitioned by the day of a column that has this name, or had it before a renaming.
+    public static boolean isByDayOf(String name, TableMetadata table) {
+        return dayColumn(table) instanceof NestedField column
+                && table.schemas().stream().anyMatch(each -> name.equals(each.findColumnName(column.fieldId())));
+    }
+
     /// @param column null if the table lacks it
     public static boolean hasDays(NestedField column) {
         return column != null && List.of(Type.TypeID.DATE, Type.TypeID.TIMESTAMP).contains(column.type().typeId());
