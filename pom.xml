@@ -111,6 +111,8 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <duckdb.version>2.0.1.0</duckdb.version>
     <iceberg.version>1.12.0</iceberg.version>
+    <!-- The release that iceberg-core is built for. -->
+    <roaringbitmap.version>1.6.23</roaringbitmap.version>
     <commons-io.version>2.22.0</commons-io.version>
     <!-- This is Apache Kafka's version: programs' RocksDBConfigSetters link to it, and a downgrade must open the stores. -->
     <rocksdb.version>10.1.3</rocksdb.version>
@@ -295,6 +297,7 @@
       </dependency>
       <!-- Iceberg's signer reads a request's body with it, and does not declare that. -->
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
+      <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId><version>${roaringbitmap.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -30,6 +30,7 @@
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-aws</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>kms</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
 
