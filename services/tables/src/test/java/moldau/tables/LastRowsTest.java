@@ -177,6 +177,29 @@ class LastRowsTest {
         assertEquals(3_000, table.rows("_key").stream().filter(each -> each.startsWith("0x")).distinct().count());
     }
 
+    @Test
+    void theWindowedKeysOfLongsAreNotTakenForKeysWithASchema() throws Exception {
+        table.schema(SchemaType.PROTOBUF, "syntax = 'proto3'; message Order { int64 id = 1; }");
+
+        table.add(LongStream.range(33_000, 35_000).mapToObj(each -> table.record(0, 1,
+                ByteBuffer.allocate(2 * Long.BYTES).putLong((1 << 24) + each).putLong(1_700_000_000_000L).array(),
+                utf8("1"))).toArray(Received[]::new));
+
+        assertEquals(2_000, table.rows("_key").stream().filter(each -> each.startsWith("0x")).distinct().count());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders-key", "shop.OrderKey"})
+    void aLongerKeyHasAProtobufSchemaThatIsNotOnlyForValues(String subject) throws Exception {
+        table.subjects.put(1, subject);
+        byte[] key = table.schema(SchemaType.PROTOBUF, "syntax = 'proto3'; message Key { string id = 1; }")
+                .apply("{'id': 'order-7'}");
+
+        table.add(table.record(0, 1, key, utf8("1")));
+
+        assertEquals(List.of("{\"id\":\"order-7\"}"), table.rows("_key"));
+    }
+
     @ParameterizedTest
     @CsvSource({"orders-key, 10000", "orders-value, 0x0000000001a09c01", "others-key,"})
     void aKeyOfEightBytesHasASchemaOnlyIfItsSubjectSaysSo(String subject, String text) throws Exception {

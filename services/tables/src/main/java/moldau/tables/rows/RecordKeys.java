@@ -2,6 +2,7 @@ package moldau.tables.rows;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import moldau.client.Received;
 import moldau.records.format.EmbeddedSchema;
 import moldau.records.format.NamedBranch;
 import moldau.records.json.PlainJson;
+import moldau.records.protobuf.ProtobufSchema;
 import moldau.records.subject.RegistryError;
 import moldau.records.subject.SchemaLookup;
 import moldau.records.value.ByteText;
@@ -32,6 +34,7 @@ final class RecordKeys {
 
     private final RecordDecoder decoder;
     private final SchemaLookup registry;
+    private final Map<Integer, List<String>> subjectsById = new HashMap<>();
     /// Null until a key has told.
     private String eightBytes;
     /// Those of the last key; null if it had none.
@@ -60,6 +63,7 @@ final class RecordKeys {
         if (mayBeNumber && eightBytes.equals(NUMBERS)) return ByteText.hex(key);
         if (decoded(record) instanceof Decoded.Text decoded) {
             if (decoded.plan() != null) {
+                if (beginsWithNumber(record, decoded)) return ByteText.hex(key);
                 if (eightBytes == null) eightBytes = WITH_SCHEMAS;
                 return textOf(NamedBranch.unnamed(decoded.tree()));
             }
@@ -86,9 +90,26 @@ final class RecordKeys {
         String own = SchemaMark.KEY.subject(record.topic());
         List<String> subjects = registry.subjectsWith(decoded.id(), own);
         if (subjects.stream().anyMatch(each -> each.equals(own) || each.endsWith(":" + own))) return true;
-        if (subjects.stream().allMatch(each -> each.endsWith(SchemaMark.VALUE.subject("")))) return false;
+        if (areOfValues(subjects)) return false;
         throw new TableStop(TableStop.Cause.AMBIGUOUS_KEYS, "the key " + ByteText.hex(record.key())
                 + " may be a number, or have the schema " + decoded.id() + ", which the subject " + own + " lacks");
+    }
+
+    /// A longer key may begin with a long, as the windowed keys of Kafka Streams do. Protobuf skips the fields that it
+    /// does not know, so a schema of values would read many such keys as the same message.
+    private boolean beginsWithNumber(Received record, Decoded.Text decoded) {
+        if (WITH_SCHEMAS.equals(eightBytes) || decoder.keyAs() != ReadAs.AUTO
+                || !(decoded.plan().writer() instanceof ProtobufSchema)
+                || SchemaMark.KEY.inHeader(record.headers()) != null) {
+            return false;
+        }
+        List<String> subjects = subjectsById.computeIfAbsent(decoded.id(),
+                id -> registry.subjectsWith(id, SchemaMark.KEY.subject(record.topic())));
+        return !subjects.isEmpty() && areOfValues(subjects);
+    }
+
+    private static boolean areOfValues(List<String> subjects) {
+        return subjects.stream().allMatch(each -> each.endsWith(SchemaMark.VALUE.subject("")));
     }
 
     private Decoded decoded(Received record) {
