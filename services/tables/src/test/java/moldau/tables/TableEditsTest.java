@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.records.subject.SchemaType;
@@ -194,6 +195,22 @@ class TableEditsTest {
             }
 
             assertEquals("{1=1, 2=1}", rowsByDay(table));
+        }
+    }
+
+    @Test
+    void oneRoundReplacesRowsOfManyDays() throws Exception {
+        try (var table = new LocalTable(home, TableMode.LATEST)) {
+            table.dayColumn = "at";
+            Function<String, byte[]> schema = days(table, "'name': 'at'");
+            table.add(IntStream.range(0, 80)
+                    .mapToObj(each -> table.record("k" + each, schema.apply("{'at': " + each / 2 + "}")))
+                    .toArray(Received[]::new));
+
+            table.add(IntStream.range(0, 40).mapToObj(each -> table.record("k" + 2 * each, null))
+                    .toArray(Received[]::new));
+
+            assertEquals(IntStream.range(0, 40).mapToObj(each -> "k" + (2 * each + 1)).toList(), table.rows("_key"));
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Gatherers;
 import moldau.tables.columns.RecordColumns;
 import moldau.tables.parquet.ReplacedRows.InFile;
 import moldau.tables.round.FileChange;
@@ -30,6 +32,8 @@ public final class LastRows {
     private static final String KEY = RecordColumns.KEY;
     private static final String NUMBER = name(RowFile.NUMBER);
     private static final String DELETES = name(RowFile.DELETES);
+    /// Each file of a query takes memory, and a table with partitions can have a small one for each of many days.
+    private static final int FILES_AT_ONCE = 16;
 
     private final RoundFiles round;
     private final RoundDatabase database;
@@ -119,26 +123,41 @@ public final class LastRows {
     }
 
     private void remove(List<InFile> files) throws SQLException, IOException {
-        var rests = new ArrayList<String>();
-        long restRows = 0;
+        var rewritten = new ArrayList<InFile>();
         long bytesLeft = rewrittenBytesMax;
-        try (var reader = new DataFileReader(round)) {
-            for (InFile each : files.stream().filter(it -> !it.replaced().isEmpty())
-                    .sorted(Comparator.comparingLong(it -> it.file().data().fileSizeInBytes())).toList()) {
-                DataFile data = each.file().data();
-                RoaringBitmap gone = RoaringBitmap.or(each.deleted(), each.replaced());
-                long rowsLeft = data.recordCount() - gone.getCardinality();
-                if (rowsLeft > 0 && data.fileSizeInBytes() > bytesLeft) {
-                    round.deletes().add(each.file(), each.replaced(), table.spec(data.specId()), round, change);
-                    continue;
-                }
+        for (InFile each : files.stream().filter(it -> !it.replaced().isEmpty())
+                .sorted(Comparator.comparingLong(it -> it.file().data().fileSizeInBytes())).toList()) {
+            DataFile data = each.file().data();
+            if (rowsLeft(each) == 0) {
                 change.remove(each.file());
-                if (rowsLeft == 0) continue;
+            } else if (data.fileSizeInBytes() > bytesLeft) {
+                round.deletes().add(each.file(), each.replaced(), table.spec(data.specId()), round, change);
+            } else {
                 bytesLeft -= data.fileSizeInBytes();
-                restRows += rowsLeft;
-                rests.add(reader.without(reader.all(data, table.schema()), gone));
+                rewritten.add(each);
             }
-            if (!rests.isEmpty()) change.addAll(writer.write(String.join(" union all ", rests)), restRows);
         }
+        for (List<InFile> each : rewritten.stream().gather(Gatherers.windowFixed(FILES_AT_ONCE)).toList()) {
+            rewrite(each);
+        }
+    }
+
+    private void rewrite(List<InFile> files) throws SQLException, IOException {
+        var rests = new StringJoiner(" union all ");
+        try (var reader = new DataFileReader(round)) {
+            for (InFile each : files) {
+                change.remove(each.file());
+                rests.add(reader.without(reader.all(each.file().data(), table.schema()), gone(each)));
+            }
+            change.addAll(writer.write(rests.toString()), files.stream().mapToLong(LastRows::rowsLeft).sum());
+        }
+    }
+
+    private static RoaringBitmap gone(InFile file) {
+        return RoaringBitmap.or(file.deleted(), file.replaced());
+    }
+
+    private static long rowsLeft(InFile file) {
+        return file.file().data().recordCount() - gone(file).getCardinality();
     }
 }
