@@ -998,7 +998,8 @@ others: [
   # Columns and fields.
   _claim_names, _format, _headers, _key, _namespace, _nonfinite, _nulls, _offset, _partition, _schema, _schema_id,
   _timestamp, _expr, _type, _value, __debezium_unavailable_value, _error, _raw, _tombstone, _topic_partition,
-  _lsn, _rest, __deleted, __debezium.context.connectorName, __dbz__physicalTableIdentifier,
+  _lsn, _rest, __deleted, __debezium.context.connectorName, __dbz__physicalTableIdentifier, __op, __source_lsn,
+  __source_ts_ms, _day_of_,
   # Packages, properties, and parts of the names of metrics and settings.
   .entity., .heartbeat.interval.ms, .key.file, .s., .serde., moldau.broker., moldau.client., moldau.client.events,
   moldau.client.events., moldau.connect.jars, moldau.connect.worker.file, moldau.given.objects, moldau.log,

@@ -23,8 +23,11 @@ interface RecordFeed {
         /// @return false to end the round before them
         boolean passHole();
 
-        /// Whether the records of different partitions must come in their [SendingOrder].
-        boolean needsOrder();
+        /// Whether the records of different partitions must come in their [SendingOrder]. That holds records of all
+        /// partitions in memory.
+        ///
+        /// @param first of the round
+        boolean needsOrder(Received first);
 
         /// The position of a record's change in its database's log; negative if it has none.
         long lsnOf(Received record);

@@ -171,10 +171,9 @@ final class TableRead implements RecordFeed.Taker {
         return false;
     }
 
-    /// Only its first rows tell whether a table is the copy of a database's.
     @Override
-    public boolean needsOrder() {
-        return record.mode() == TableMode.LATEST && (rows.isCopy() || record.last().rows() == 0);
+    public boolean needsOrder(Received first) {
+        return record.mode() == TableMode.LATEST && rows.isCopyWith(first);
     }
 
     @Override

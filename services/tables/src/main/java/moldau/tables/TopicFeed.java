@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import moldau.client.Consumer;
@@ -155,8 +156,7 @@ final class TopicFeed implements RecordFeed, AutoCloseable {
     public Map<Integer, Next> read(TableProgress progress, TopicState state, Taker taker) throws IOException {
         var offsets = new ReadOffsets(progress, state);
         if (consumer != null) {
-            if (consumer.assignment().size() > 1 && taker.needsOrder()) readInOrder(offsets, state, taker);
-            else read(offsets, state, taker);
+            read(offsets, state, taker);
             waitingFor = consumer.waitingFor();
         }
         close();
@@ -168,8 +168,17 @@ final class TopicFeed implements RecordFeed, AutoCloseable {
 
     private void read(ReadOffsets offsets, TopicState state, Taker taker) throws IOException {
         var open = new HashSet<>(consumer.assignment());
+        boolean mayNeedOrder = open.size() > 1;
         while (!open.isEmpty() && !taker.isFull()) {
-            for (Received each : consumer.poll(POLL)) {
+            List<Received> polled = consumer.poll(POLL);
+            if (mayNeedOrder && !polled.isEmpty() && taker.needsOrder(polled.getFirst())) {
+                var order = new SendingOrder(taker::lsnOf);
+                polled.forEach(order::add);
+                readInOrder(order, open, offsets, state, taker);
+                return;
+            }
+            mayNeedOrder &= polled.isEmpty();
+            for (Received each : polled) {
                 if (!taker.take(each, each.offset() != offsets.next(each.partition()))) return;
                 offsets.took(each);
             }
@@ -184,9 +193,8 @@ final class TopicFeed implements RecordFeed, AutoCloseable {
 
     /// Fetches only for the partitions of which no record waits. None is read beyond its end, because it would get
     /// ahead of the others.
-    private void readInOrder(ReadOffsets offsets, TopicState state, Taker taker) throws IOException {
-        var order = new SendingOrder(taker::lsnOf);
-        var open = new HashSet<>(consumer.assignment());
+    private void readInOrder(SendingOrder order, Set<TopicPartition> open, ReadOffsets offsets, TopicState state,
+            Taker taker) throws IOException {
         while (!open.isEmpty() && !taker.isFull()) {
             List<TopicPartition> empty = open.stream().filter(each -> !order.has(each.partition())).toList();
             if (empty.isEmpty()) {

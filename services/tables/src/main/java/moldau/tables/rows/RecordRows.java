@@ -104,23 +104,33 @@ public final class RecordRows {
         return rows.unchangedIds;
     }
 
-    /// Whether a record has shown that the table is the copy of a database's.
-    public boolean isCopy() {
-        return rows.source.origin() != null;
+    /// Whether the table is the copy of a database's, or this record would make it one.
+    public boolean isCopyWith(Received record) {
+        if (rows.source.origin() != null || DebeziumEnvelope.isFromConnector(record)) return true;
+        if (!(peek(record) instanceof TypedValue value)) return false;
+        var declared = new Declared(value.type(), value.plan().storedType());
+        return DebeziumEnvelope.rowOf(declared) != null || DebeziumEnvelope.isFlattened(declared, record);
     }
 
     /// As in [ChangeMark#lsn]. It is unknown for a record that cannot be read, which [#add] then reports.
     public long lsnOf(Received record) {
-        if (record.value() == null || !isCopy() && fittingValues > 0) return ChangeMark.UNKNOWN;
         long inHeader = DebeziumEnvelope.markOf(record).lsn();
         if (inHeader != ChangeMark.UNKNOWN) return inHeader;
         try {
-            TypedValue value = decoder.bySchema(record) instanceof TypedValue typed ? typed
-                    : decoder.byEmbeddedSchema(ByteBuffer.wrap(record.value()));
-            return value != null && value.treeWithBranches() instanceof Map<?, ?> change
+            return peek(record) instanceof TypedValue value && value.treeWithBranches() instanceof Map<?, ?> change
                     ? DebeziumEnvelope.markOf(change, record).lsn() : ChangeMark.UNKNOWN;
-        } catch (IllegalArgumentException | RegistryError _) {
+        } catch (IllegalArgumentException _) {
             return ChangeMark.UNKNOWN;
+        }
+    }
+
+    /// Returns null if the record has no value with a schema of its own, or if that cannot be had.
+    private TypedValue peek(Received record) {
+        try {
+            return record.value() == null ? null : decoder.bySchema(record) instanceof TypedValue typed ? typed
+                    : decoder.byEmbeddedSchema(ByteBuffer.wrap(record.value()));
+        } catch (IllegalArgumentException | RegistryError _) {
+            return null;
         }
     }
 
