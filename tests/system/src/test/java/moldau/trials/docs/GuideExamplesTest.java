@@ -72,7 +72,7 @@ class GuideExamplesTest {
         List<String> shown = guide.blocks().stream().filter(each -> each.language().equals("text"))
                 .map(Page.Block::text).toList();
         assertEquals(shown.getFirst(), reader.output("python -c"));
-        assertTrue(reader.output("table run stock").endsWith(shown.getLast()), reader::transcript);
+        assertTrue(reader.output("table run stock").endsWith(shown.get(1)), reader::transcript);
         assertTrue(reader.output("table status").matches("(?s).*\nsales .*caught-up\nstock .*caught-up\n"),
                 reader::transcript);
     }
