@@ -257,8 +257,8 @@ launch() {
   esac
   # The optimizing compiler pays in a node, in a service, and in the commands that may handle millions of records.
   case ${1:-} in
-    analytics | console | table) ;;
-    produce | consume | replay | backup | restore | sql) args+=("${RECORDS_FLAGS[@]}") ;;
+    analytics | console) ;;
+    produce | consume | replay | backup | restore | sql | table) args+=("${RECORDS_FLAGS[@]}") ;;
     *) [ "${MOLDAU_ROLE:-}" = server ] || args+=(-XX:TieredStopAtLevel=1) ;;
   esac
   # Java would open every jar to look for another provider, which takes a sixth of a short command's time.
