@@ -5,7 +5,6 @@ import static moldau.tables.parquet.RoundDatabase.name;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;

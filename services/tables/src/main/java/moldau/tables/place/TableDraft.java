@@ -9,7 +9,6 @@ import moldau.tables.round.LastCommit;
 import moldau.tables.round.TableLayout;
 import moldau.tables.round.TableProgress;
 import moldau.tables.round.TableRecord;
-import moldau.tables.round.TableStop;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DeleteFile;

@@ -56,14 +56,18 @@ final class ScalarCells {
             case Simple.TEXT -> new Expected(String.class, "a string");
             case Simple.BYTES -> new Expected(byte[].class, "bytes in Base64");
             case ValueType.Decimal _ -> new Expected(BigDecimal.class, "a decimal");
-            case ValueType.Time time -> new Expected(TimeValue.class, switch (time.kind()) {
-                case DATE -> "a date";
-                case LOCAL_DATE_TIME -> "a timestamp without a time zone";
-                case INSTANT -> "a timestamp with a time zone";
-                case TIME_OF_DAY -> "a time of day";
-                case DURATION -> "a duration";
-            });
+            case ValueType.Time time -> new Expected(TimeValue.class, words(time.kind()));
             default -> new Expected(Object.class, "anything");
+        };
+    }
+
+    private static String words(TimeValue.Kind kind) {
+        return switch (kind) {
+            case DATE -> "a date";
+            case LOCAL_DATE_TIME -> "a timestamp without a time zone";
+            case INSTANT -> "a timestamp with a time zone";
+            case TIME_OF_DAY -> "a time of day";
+            case DURATION -> "a duration";
         };
     }
 
