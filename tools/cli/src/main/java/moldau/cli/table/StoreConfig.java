@@ -41,7 +41,7 @@ final class StoreConfig {
         file.forEach((key, value) -> {
             if (url != null && key.startsWith(OF_CATALOG)) ofCatalog.put(key.substring(OF_CATALOG.length()), value);
             else if (key.startsWith("storage.") && TierStoreSettings.STORE.has(key)) storage.put(key, value);
-            else throw Failure.usage("this place has no setting '" + Printable.escape(key) + "'");
+            else throw unknown(key);
         });
         var resolved = new HashMap<>(EnvironmentUtil.resolveAll(ofCatalog));
         fill(storage, ADDRESS, resolved);
@@ -87,5 +87,13 @@ final class StoreConfig {
         fill(all, ADDRESS, ofCatalog);
         if (catalog != null) all.computeIfAbsent(REGION, _ -> catalog.awsRegion());
         return all;
+    }
+
+    /// A secret that has slipped onto a line of its own is read as a name, and must not be printed.
+    private static Failure unknown(String key) {
+        return Failure.usage(key.startsWith("storage.") || key.startsWith(OF_CATALOG)
+                ? "this place has no setting '" + Printable.escape(key) + "'"
+                : "each setting in the file of " + TableCommand.STORE_CONFIG + " must begin with 'storage.' or '"
+                        + OF_CATALOG + "', and one does not");
     }
 }
