@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ConsoleAddressTest {
     @Test
     void withTwoPlainListenersThePagesShowThatOfTheClients(@TempDir Path directory) throws Exception {
-        String console = "http://127.0.0.1:" + KeysOfOthersTest.freePort();
-        String clients = "127.0.0.1:" + KeysOfOthersTest.freePort();
-        try (Server _ = Server.startDevelopment(Map.of(
-                        "listeners", "PLAINTEXT://" + clients + ",BROKERS://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+        try (Server server = Server.startDevelopment(Map.of(
+                        "listeners", "PLAINTEXT://127.0.0.1:0,BROKERS://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                         "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT",
                         "inter.broker.listener.name", "BROKERS", "log.dirs", directory.toString(),
-                        "moldau.http.listeners", console));
+                        "moldau.http.listeners", "http://127.0.0.1:0"));
                 HttpClient http = HttpClient.newHttpClient()) {
+            String console = server.consoleAddress().orElseThrow();
+            String clients = server.bootstrapServers();
             for (String each : List.of("/api/summary", "/api/cluster")) {
                 String page = http.send(HttpRequest.newBuilder(URI.create(console + each)).build(),
                         HttpResponse.BodyHandlers.ofString()).body();

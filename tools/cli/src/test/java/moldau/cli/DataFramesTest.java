@@ -42,11 +42,11 @@ class DataFramesTest {
     @Test
     void whatAPythonTeamWritesComesBackOrIsNamedInANotice() throws Exception {
         assumeTrue(System.getenv(PYTHON) != null, PYTHON + " is not set: .ci/run sets it if micromamba is installed");
-        registry = "http://127.0.0.1:" + KeysOfOthersTest.freePort();
         try (Server started = Server.startDevelopment(Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.durability", "replicated",
-                "log.dirs", directory.resolve("data").toString(), "moldau.http.listeners", registry))) {
+                "log.dirs", directory.resolve("data").toString(), "moldau.http.listeners", "http://127.0.0.1:0"))) {
             server = started;
+            registry = server.consoleAddress().orElseThrow();
             List<String[]> tables = python("write").lines().map(each -> each.split(" ")).toList();
             assertEquals(COUNT, tables.size());
             for (String[] each : tables) export(each[0]);

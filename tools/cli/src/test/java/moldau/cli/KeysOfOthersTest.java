@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -40,13 +38,13 @@ class KeysOfOthersTest {
     private static String proxy;
 
     @BeforeAll
-    static void start(@TempDir Path home) throws IOException {
+    static void start(@TempDir Path home) {
         directory = home;
-        console = "http://127.0.0.1:" + freePort();
-        proxy = "http://127.0.0.1:" + freePort();
         server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", home.resolve("data").toString(), "moldau.durability", "replicated",
-                "moldau.http.listeners", console, "moldau.rest.listeners", proxy));
+                "moldau.http.listeners", "http://127.0.0.1:0", "moldau.rest.listeners", "http://127.0.0.1:0"));
+        console = server.consoleAddress().orElseThrow();
+        proxy = server.restAddress().orElseThrow();
     }
 
     @AfterAll
@@ -370,11 +368,5 @@ class KeysOfOthersTest {
 
     private static String notice(HttpResponse<String> response) {
         return response.headers().firstValue("Moldau-Notice").orElse(response.body());
-    }
-
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -34,12 +34,15 @@ final class SaslProxy implements AutoCloseable {
 
     SaslProxy(Path folder, Callable<Authenticator> authenticators) throws Exception {
         this.authenticators = authenticators;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nodePort = free.getLocalPort();
+        try (var held = new Socket()) {
+            // The system gives a bound port to nobody else who wants a free one, yet lets the node listen there.
+            held.setReuseAddress(true);
+            held.bind(null);
+            nodePort = held.getLocalPort();
+            node = TrialNode.start(folder, Map.of("auto.create.topics.enable", "true",
+                    "listeners", "PLAINTEXT://127.0.0.1:" + nodePort + ",CONTROLLER://127.0.0.1:0",
+                    "advertised.listeners", "PLAINTEXT://" + address()));
         }
-        node = TrialNode.start(folder, Map.of("auto.create.topics.enable", "true",
-                "listeners", "PLAINTEXT://127.0.0.1:" + nodePort + ",CONTROLLER://127.0.0.1:0",
-                "advertised.listeners", "PLAINTEXT://" + address()));
         untilClosed(() -> {
             while (true) {
                 Socket client = listener.accept();
