@@ -15,6 +15,7 @@ import time
 import pyarrow as pa
 from pyarrow import fs
 from pyiceberg.catalog.rest import RestCatalog
+from pyiceberg.io import pyarrow as iceberg_arrow
 from pyiceberg.io.pyarrow import ArrowProjectionVisitor
 from pyiceberg.table import StaticTable
 
@@ -36,6 +37,17 @@ def keeping_nulls(project):
     return corrected
 
 
+def on_a_copy(project):
+    """PyIceberg leaves out deleted rows with Arrow's `take`, after which a cast of a map aborts Arrow 25.
+
+    `take` gives the keys a bitmap of nulls without a count. A serialized batch has no bitmap where nothing is null.
+    """
+    def corrected(wanted, stored, batch, **options):
+        return project(wanted, stored, pa.ipc.read_record_batch(batch.serialize(), batch.schema), **options)
+    return corrected
+
+
+iceberg_arrow._to_requested_schema = on_a_copy(iceberg_arrow._to_requested_schema)
 ArrowProjectionVisitor.list = keeping_nulls(ArrowProjectionVisitor.list)
 ArrowProjectionVisitor.map = keeping_nulls(ArrowProjectionVisitor.map)
 
